@@ -41,7 +41,7 @@ export default defineConfig({
       input: 'electron/command.ts',
       preserveEntrySignatures: 'allow-extension',
       // The entry imports some modules that the commands import only when they need them.
-      checks: { ineffectiveDynamicImport: false },
+      checks: { ineffectiveDynamicImport: false, ineffectiveChunkOptimization: false },
       output: {
         ...(Array.isArray(output) ? {} : output),
         format: 'cjs',

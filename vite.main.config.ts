@@ -83,12 +83,15 @@ export default defineConfig({
     outDir: 'dist/main',
     emptyOutDir: true,
     license: { fileName: 'THIRD-PARTY-LICENSES.md' },
-    target: 'node20',
+    // Electron 33, which the tests use, has an older V8 than Node 26.
+    target: 'chrome130',
     minify: false,
     sourcemap: true,
     rolldownOptions: {
       input,
       external: [...externalPackages],
+      // The `index.ts` files that threads load as entries keep a few chunks from being merged.
+      checks: { ineffectiveChunkOptimization: false },
       // A comment with the file of each module would add 300 kB.
       experimental: { attachDebugInfo: 'none' },
       // Imports have no side effects (STYLE.md). Without this, one name from `#broker` would load the modules of all names.

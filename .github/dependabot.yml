@@ -10,10 +10,6 @@ updates:
     groups:
       small-updates:
         update-types: [minor, patch]
-    ignore:
-      # Version 2 needs Node 22.
-      - dependency-name: sax
-        update-types: ['version-update:semver-major']
   - package-ecosystem: github-actions
     directory: /
     schedule:

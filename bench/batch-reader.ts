@@ -15,7 +15,7 @@ const client = new KafkaClient({
 const { brokers } = await client.metadata()
 const broker = brokers[0]?.brokerId ?? -1
 let fetchOffset = 0
-for (let highWatermark = 1; fetchOffset < highWatermark; ) {
+for (let highWatermark = 1; fetchOffset < highWatermark;) {
   const [partitionData] = await client.fetchBatches({
     broker,
     partitions: [{ topic, partition: 0, fetchOffset, maxBytes: 8 * MIB }],

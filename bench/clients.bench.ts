@@ -46,7 +46,7 @@ async function measure(file: string, keepRequests: boolean): Promise<Metric[]> {
   try {
     for (const { name, args, budget } of LOADS) {
       const generateLoad = async () => {
-        for (const endMs = performance.now() + LOAD_MS; performance.now() < endMs; ) {
+        for (const endMs = performance.now() + LOAD_MS; performance.now() < endMs;) {
           await runProcess('kcat', ['-P', '-K:', ...target, ...args], file)
           await runProcess(
             'kcat',

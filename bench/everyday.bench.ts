@@ -89,7 +89,9 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
     ]
     const plainMs =
       plainTimes.get(facts) ??
-      (await measureMs(async () => void (await promisify(execFile)(python, args, LIMITS))))
+      (await measureMs(async () => {
+        await promisify(execFile)(python, args, LIMITS)
+      }))
     plainTimes.set(facts, plainMs)
     process.stdout.write(
       `${name}: ${Math.round(elapsedMs)} ms, and the plain script ${Math.round(plainMs)} ms\n`,
@@ -116,10 +118,9 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
   const pageJobs = PAGE_JOBS.map((job) => ({ ...job, name: `window: ${job.name}` })).filter(isSelected)
   if (pageJobs.length > 0)
     await measureInApp(async (page, _, dataDirectory) => {
-      const { client } = resources.adopt(
-        await openBackend(dataDirectory, 'read'),
-        async (each) => void (await each.close()),
-      )
+      const { client } = resources.adopt(await openBackend(dataDirectory, 'read'), async (each) => {
+        await each.close()
+      })
       for (const job of pageJobs) {
         const connectionId = await saveJobConnection(client, servers)
         const otherId = job.route.includes(OTHER_CONNECTION)

@@ -64,10 +64,9 @@ export async function run(): Promise<Metric[] | null> {
     assert(stdout.includes('stuck'), 'the command has the verdict', { stdout })
   }
   resources.adopt(await loupe.startApp(), (each) => each.dispose())
-  const backend = resources.adopt(
-    await openBackend(loupe.dataDirectory, 'read'),
-    async (each) => void (await each.close()),
-  )
+  const backend = resources.adopt(await openBackend(loupe.dataDirectory, 'read'), async (each) => {
+    await each.close()
+  })
   const { history } = backend.client
   const connectionId = await saveConnection(backend.client, 'Far', {
     bootstrap: link.bootstrap,

@@ -76,15 +76,13 @@ export function run(): Promise<readonly Metric[] | null> {
   return measureInApp(async (page, _, dataDirectory) => {
     const resources = new AsyncDisposableStack()
     try {
-      const { client } = resources.adopt(
-        await openBackend(dataDirectory, 'read'),
-        async (each) => void (await each.close()),
-      )
+      const { client } = resources.adopt(await openBackend(dataDirectory, 'read'), async (each) => {
+        await each.close()
+      })
       const searches = await measureFarSearches(client, dataDirectory)
-      const listeners = resources.adopt(
-        await startLoupeListeners(3),
-        async (each) => void (await each.stop()),
-      )
+      const listeners = resources.adopt(await startLoupeListeners(3), async (each) => {
+        await each.stop()
+      })
       const options = {
         bootstrapServers: listeners.open.split(','),
         clientId: 'bench',

@@ -5,7 +5,6 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KafkaClient, systemRuntime } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { MINUTE_MS } from '#broker/base/units'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { openBackend } from '../electron/cli/connection/backend.ts'
@@ -40,10 +39,9 @@ export function run(): Promise<readonly Metric[] | null> {
   return measureInApp(async (page, bootstrap, dataDirectory) => {
     const resources = new AsyncDisposableStack()
     try {
-      const { client } = resources.adopt(
-        await openBackend(dataDirectory, 'read'),
-        async (each) => void (await each.close()),
-      )
+      const { client } = resources.adopt(await openBackend(dataDirectory, 'read'), async (each) => {
+        await each.close()
+      })
       const { schemaRegistry } = await client.localCluster.status({ connectionId: LOCAL_CONNECTION_ID })
       const openClient = (clientId: string) =>
         new KafkaClient({ bootstrapServers: [bootstrap], clientId, runtime: systemRuntime })
@@ -79,7 +77,7 @@ export function run(): Promise<readonly Metric[] | null> {
 
 /** Also prints the requests by API. */
 function toMetric(metric: string, exchanges: readonly Exchange[], durationMs: number): Metric {
-  const counts = [...groupBy(exchanges, ({ api }) => api)].map(([api, list]) => `${list.length} ${api}`)
+  const counts = [...Map.groupBy(exchanges, ({ api }) => api)].map(([api, list]) => `${list.length} ${api}`)
   process.stdout.write(`${metric}, in ${durationMs / 1_000} s: ${counts.join(', ')}\n`)
   return { metric, unit: 'requests/min', value: (exchanges.length * MINUTE_MS) / durationMs }
 }

@@ -105,7 +105,7 @@ async function produceOrders(bootstrap: string): Promise<void> {
 async function produceLargeAndExtremeValues(client: KafkaClient): Promise<void> {
   const producer = client.producer({ lingerMs: 0 })
   const items: string[] = []
-  for (let sizeBytes = 0; sizeBytes < LARGE_VALUE_BYTES; ) {
+  for (let sizeBytes = 0; sizeBytes < LARGE_VALUE_BYTES;) {
     const item = `{"sku":"sku-${items.length}","quantity":${items.length % 9}}`
     items.push(item)
     sizeBytes += item.length + 1

@@ -1,6 +1,6 @@
 // Runs before every command: installs missing packages, builds outdated bundles, and starts the command with the Node
-// binary in node_modules. This file is plain JavaScript, because it runs with the system's Node, which can be as old as
-// Node 20.
+// binary in node_modules. This file is plain JavaScript, because it must be able to tell a user of an older Node
+// to upgrade.
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
@@ -49,16 +49,14 @@ const BACK_END_SOURCES = {
   files: ['package.json', 'vite.command.config.ts', 'vite.main.config.ts', 'scripts/entries.ts'],
 }
 const UI_SOURCES = { folders: ['renderer', 'docs'], files: ['vite.renderer.config.ts'] }
-const MIN_SYSTEM_NODE_MAJOR = 20
-const MIN_RUNTIME_NODE_MAJOR = 24
-const MIN_LINUX_NPM = '9.6.5'
+const MIN_NODE_MAJOR = 26
 
 const [command = '', ...args] = process.argv.slice(2)
 const commandOptions = COMMANDS[command]
 if (commandOptions === undefined)
   fail(`Unknown command "${command}". Use one of ${Object.keys(COMMANDS).join(', ')}.`)
-if (major(process.versions.node) < MIN_SYSTEM_NODE_MAJOR) {
-  fail(`Loupe needs Node ${MIN_SYSTEM_NODE_MAJOR} or newer. This is Node ${process.versions.node}.`)
+if (major(process.versions.node) < MIN_NODE_MAJOR) {
+  fail(`Loupe needs Node ${MIN_NODE_MAJOR} or newer. This is Node ${process.versions.node}.`)
 }
 
 install()
@@ -73,7 +71,6 @@ function install() {
   const packages = Object.entries(JSON.parse(lock).packages ?? {}).filter(isNeededPackage)
   const listMissing = () => packages.filter((entry) => !isInstalled(entry))
   if (listMissing().length > 0) {
-    checkNpmVersion()
     const startedAt = Date.now()
     printNotice('Installing packages (once; about a minute)…')
     runNpmInstall(process.execPath)
@@ -103,13 +100,6 @@ function isInstalled([folder, { version, link }]) {
   return manifest !== null && (link || JSON.parse(manifest).version.replace(/^v/, '') === version)
 }
 
-/** Before 9.6.5, npm does not recognise glibc, and skips every native package. */
-function checkNpmVersion() {
-  const [, version] = /^npm\/(\S+)/.exec(process.env.npm_config_user_agent ?? '') ?? []
-  if (process.platform === 'linux' && version?.localeCompare(MIN_LINUX_NPM, 'en', { numeric: true }) < 0)
-    fail(`Loupe needs npm ${MIN_LINUX_NPM} or newer. This is npm ${version}. Run: npm install --global npm@9`)
-}
-
 /** npm may replace the package that contains Node, which Windows refuses while that Node runs. */
 function copyOnWindows(original) {
   if (process.platform !== 'win32') return original
@@ -120,7 +110,7 @@ function copyOnWindows(original) {
   return copy
 }
 
-/** npm 10 deletes this link when it skips the Node packages of other systems. `npx vitest` needs it. */
+/** npm can delete this link when it skips the Node packages of other systems. `npx vitest` needs it. */
 function linkNode() {
   const link = path.join(modules, '.bin', 'node')
   const target = findNode()
@@ -159,10 +149,7 @@ function findNode() {
       if (fs.existsSync(candidate) && spawnSync(candidate, ['--version']).status === 0) return candidate
     }
   }
-  if (major(process.versions.node) >= MIN_RUNTIME_NODE_MAJOR) return process.execPath
-  return fail(
-    `Install Node ${MIN_RUNTIME_NODE_MAJOR} or newer. This is Node ${process.versions.node}, and no npm package contains Node ${MIN_RUNTIME_NODE_MAJOR} for this machine.`,
-  )
+  return process.execPath
 }
 
 /** Returns the environment with `node` and the installed tools at the start of the PATH. */
@@ -221,19 +208,11 @@ function hashFileMetadata(files) {
   return hash.digest('hex')
 }
 
-/**
- * Node 20.0 has no `recursive` option.
- * @returns {string[]}
- */
 function listSourceFiles(folder) {
   return fs
-    .readdirSync(path.join(root, folder), { withFileTypes: true })
-    .filter(({ name }) => !/[.]test[.]tsx?$/.test(name))
-    .flatMap((entry) =>
-      entry.isDirectory()
-        ? listSourceFiles(path.join(folder, entry.name))
-        : path.join(root, folder, entry.name),
-    )
+    .readdirSync(path.join(root, folder), { withFileTypes: true, recursive: true })
+    .filter((entry) => !entry.isDirectory() && !/[.]test[.]tsx?$/.test(entry.name))
+    .map((entry) => path.join(entry.parentPath, entry.name))
     .sort()
 }
 

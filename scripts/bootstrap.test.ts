@@ -47,10 +47,9 @@ function createCheckout() {
   }
   for (const name of ['contract', 'broker', 'resources', 'renderer', 'docs'])
     fs.mkdirSync(path.join(folder, name))
-  const run = (npmVersion: string, command = 'chaos') => {
+  const run = (command = 'chaos') => {
     const env = {
       npm_execpath: path.join(folder, 'npm-cli.js'),
-      npm_config_user_agent: `npm/${npmVersion} node`,
     }
     const options = { cwd: folder, env, encoding: 'utf8' } as const
     const { status, stderr } = spawnSync(process.execPath, ['scripts/bootstrap.mjs', command], options)
@@ -62,24 +61,16 @@ function createCheckout() {
 describe('the bootstrap script', REQUIRES_LINUX, () => {
   it('repairs an install that lacks a native package, once', () => {
     const { run, exists } = createCheckout()
-    expect(run('10.9.0')).toMatchObject({ status: 0, npmRunCount: 2 })
+    expect(run()).toMatchObject({ status: 0, npmRunCount: 2 })
     expect(['node_modules/binding', 'node_modules/.bin/node'].map(exists)).toEqual([true, true])
-    expect(run('10.9.0')).toEqual({ status: 0, stderr: '', npmRunCount: 2 })
+    expect(run()).toEqual({ status: 0, stderr: '', npmRunCount: 2 })
   })
 
   it('builds only the back end for the command, and again after another build has failed', () => {
     const { run } = createCheckout()
-    expect(run('10.9.0', 'loupe')).toMatchObject({ status: 0, stderr: expect.stringContaining('Built') })
-    expect(run('10.9.0', 'loupe').stderr).toBe('')
-    expect(run('10.9.0', 'build').status).toBe(1)
-    expect(run('10.9.0', 'loupe').stderr).toContain('Built')
-  })
-
-  it('names the npm that it needs before it installs anything', () => {
-    expect(createCheckout().run('9.6.4')).toEqual({
-      status: 1,
-      stderr: expect.stringContaining('needs npm 9.6.5 or newer'),
-      npmRunCount: 0,
-    })
+    expect(run('loupe')).toMatchObject({ status: 0, stderr: expect.stringContaining('Built') })
+    expect(run('loupe').stderr).toBe('')
+    expect(run('build').status).toBe(1)
+    expect(run('loupe').stderr).toContain('Built')
   })
 })

@@ -20,7 +20,6 @@ export const preloadEntry = 'electron/preload.ts'
 /** Packages that are not bundled, because they contain native code, load files at run time, or are imported lazily. */
 export const externalPackages = [
   'electron',
-  '@bokuweb/zstd-wasm',
   '@node-rs/crc32',
   '@duckdb/node-api',
   'lz4-napi',

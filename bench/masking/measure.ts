@@ -5,7 +5,6 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { groupBy } from '#broker/base/group-by'
 import { isObject } from '#broker/base/objects'
 import { Masker } from '#broker/serde/masker'
 import { DEFAULT_SETTINGS } from '#contract/settings'
@@ -49,7 +48,7 @@ function measure(source: PayloadSource) {
     hiddenHarmless: fields.filter((each) => each.isHidden && !credentials.has(each) && !personal.has(each)),
   }
   for (const [kind, wrong] of flag === '--list' ? Object.entries(mistakes) : []) {
-    const groups = groupBy(wrong, (field) => field.path.split('.').slice(-2).join('.'))
+    const groups = Map.groupBy(wrong, (field) => field.path.split('.').slice(-2).join('.'))
     print(
       `${source.name} ${kind}: ${[...groups].map(([name, { length }]) => `${name} ${length}`).join(', ')}`,
     )

@@ -119,7 +119,7 @@ export class QueryProcess {
     const sending = send()
     const latenciesMs: number[] = []
     // Each bidder bids once, so a result has the timestamp of its bid.
-    for (const signal = AbortSignal.timeout(ROUND_TIMEOUT_MS); latenciesMs.length < 2 * LIVE_RECORD_COUNT; )
+    for (const signal = AbortSignal.timeout(ROUND_TIMEOUT_MS); latenciesMs.length < 2 * LIVE_RECORD_COUNT;)
       for (const { timestampMs } of await consumer.poll({ signal }))
         latenciesMs.push(Date.now() - Number(timestampMs))
     await sending

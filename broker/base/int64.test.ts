@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { pickSeed } from '../testing/case-counts.ts'
 import {
@@ -33,8 +33,8 @@ function expectCanonical(value: Int64, expected: bigint): void {
 }
 
 describe('Int64', () => {
-  it('adds and subtracts as Java does, and returns numbers for safe integers', () => {
-    fc.assert(
+  it('adds and subtracts as Java does, and returns numbers for safe integers', async () => {
+    await fc.assert(
       fc.property(int64Arbitrary, int64Arbitrary, (left, right) => {
         expectCanonical(addInt64(toInt64(left), toInt64(right)), left + right)
         expectCanonical(subtractInt64(toInt64(left), toInt64(right)), left - right)
@@ -43,8 +43,8 @@ describe('Int64', () => {
     )
   })
 
-  it('compares correctly with `<`, `===`, `>` and `maxInt64`', () => {
-    fc.assert(
+  it('compares correctly with `<`, `===`, `>` and `maxInt64`', async () => {
+    await fc.assert(
       fc.property(int64Arbitrary, int64Arbitrary, (left, right) => {
         const [a, b] = [toInt64(left), toInt64(right)]
         expect([a < b, a === b, a > b]).toEqual([left < right, left === right, left > right])
@@ -54,9 +54,9 @@ describe('Int64', () => {
     )
   })
 
-  it('round-trips every value through the binary and JSON encodings', () => {
+  it('round-trips every value through the binary and JSON encodings', async () => {
     const bytes = Buffer.alloc(9)
-    fc.assert(
+    await fc.assert(
       fc.property(int64Arbitrary, (value) => {
         const int64Value = toInt64(value)
         writeInt64(bytes, 1, int64Value)

@@ -5,15 +5,7 @@
 
 /** The reasons why a network operation can fail. */
 export type NetworkErrorCode =
-  | 'REFUSED'
-  | 'ADDRESS_IN_USE'
-  | 'UNKNOWN_HOST'
-  | 'TIMED_OUT'
-  | 'RESET'
-  | 'TLS'
-  | 'SASL'
-  | 'PROXY'
-  | 'OTHER'
+  'REFUSED' | 'ADDRESS_IN_USE' | 'UNKNOWN_HOST' | 'TIMED_OUT' | 'RESET' | 'TLS' | 'SASL' | 'PROXY' | 'OTHER'
 
 /** Reports that a connection could not be opened or was lost, or that listening on a port failed. */
 export class NetworkError extends Error {

@@ -144,7 +144,7 @@ export class ClientCore {
         ? markWithdrawal(options.signal, () => scope.hasSentChange)
         : options.signal
     const signal = callSignal === undefined ? closeSignal : AbortSignal.any([closeSignal, callSignal])
-    // Each request in flight listens until its response. Node 20 takes more than ten listeners for a leak, and prints a warning.
+    // Each request in flight listens until its response. Node can take many listeners for a leak, and print a warning.
     setMaxListeners(0, signal)
     const scope: CallScope = new CallScope({
       clock: this.runtime.clock,

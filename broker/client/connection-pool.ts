@@ -3,7 +3,6 @@
  * group membership) use separate connections. A connection is identified by its broker and a name. The pool opens
  * connections on demand and removes closed connections.
  */
-import { deferred } from '../base/deferred.ts'
 import { describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -159,7 +158,7 @@ export class ConnectionPool {
       throw new KafkaError('NETWORK_EXCEPTION', `The client already has ${MAX_CONNECTIONS} connections`)
     }
     this.#options.monitor?.admitLogin()
-    const { promise: openPromise, resolve, reject } = deferred<BrokerConnection>()
+    const { promise: openPromise, resolve, reject } = Promise.withResolvers<BrokerConnection>()
     openPromise.catch(() => {}) // each caller of `acquire` gets the error
     const { clock } = this.#options.runtime
     const startedAtMs = clock.monotonicMs()

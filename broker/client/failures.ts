@@ -37,14 +37,7 @@ export class LoginRefusedError extends KafkaError {
 
 /** An ACL operation, spelled as in kafka-acls.sh. */
 type AclOperationName =
-  | 'Read'
-  | 'Write'
-  | 'Create'
-  | 'Delete'
-  | 'Alter'
-  | 'Describe'
-  | 'DescribeConfigs'
-  | 'AlterConfigs'
+  'Read' | 'Write' | 'Create' | 'Delete' | 'Alter' | 'Describe' | 'DescribeConfigs' | 'AlterConfigs'
 
 const RESOURCE_BY_AUTHORIZATION_ERROR: Readonly<Partial<Record<ErrorName, string>>> = {
   TOPIC_AUTHORIZATION_FAILED: 'topic',

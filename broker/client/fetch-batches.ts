@@ -6,7 +6,6 @@
  * fetch would have to wait for the cancelled long poll.
  */
 
-import { deferred } from '../base/deferred.ts'
 import { type FetchResponse, fetch } from '../wire/generated/fetch.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
@@ -106,7 +105,7 @@ export class FetchConnections {
       if (slots.waitingFetches.length >= MAX_WAITING_FETCHES) {
         throw new KafkaError('NETWORK_EXCEPTION', 'Too many fetches are queued for one broker')
       }
-      const freeSlot = deferred<void>()
+      const freeSlot = Promise.withResolvers<void>()
       slots.waitingFetches.push(freeSlot.resolve)
       try {
         await scope.race(freeSlot.promise, 'Waiting for a fetch connection')

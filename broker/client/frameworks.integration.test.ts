@@ -1,6 +1,5 @@
 /** Tests the client features for frameworks against one real broker. */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { deferred } from '../base/deferred.ts'
 import { createClientRuntime } from '../launch/client-runtime.ts'
 import { type RunningCluster } from '../launch/start-cluster.ts'
 import { startTestCluster } from '../testing/start-test-cluster.ts'
@@ -414,7 +413,7 @@ describe('reading', () => {
 it('runs a member of another protocol type, and is refused by a group with another protocol', async () => {
   const controller = new AbortController()
   const events: string[] = []
-  const whenAssigned = deferred<void>()
+  const whenAssigned = Promise.withResolvers<void>()
   const options: RunGroupMemberOptions = {
     groupId: 'workers',
     protocolType: 'connect',

@@ -1,4 +1,3 @@
-import { groupBy } from '../base/group-by.ts'
 import { partitionKey } from '../base/partition-key.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
@@ -150,7 +149,7 @@ function missingPartitionError(item: { readonly topic: string; readonly partitio
 export function groupByTopic<Item extends { readonly topic: string }>(
   items: readonly Item[],
 ): [string, Item[]][] {
-  return [...groupBy(items, ({ topic }) => topic)]
+  return [...Map.groupBy(items, ({ topic }) => topic)]
 }
 
 /** Returns the partition results of a response by their `partitionKey`. */

@@ -191,13 +191,7 @@ export interface RestMessage {
 
 /** Messages from the supervisor to a node. */
 export type SupervisorMessage =
-  | StartMessage
-  | StopMessage
-  | FreezeMessage
-  | FaultsMessage
-  | ObserverMessage
-  | TaskMessage
-  | RestMessage
+  StartMessage | StopMessage | FreezeMessage | FaultsMessage | ObserverMessage | TaskMessage | RestMessage
 
 /** The quorum state, as reported by its leader. */
 export interface QuorumLeadership {

@@ -5,7 +5,6 @@
 import type { ConnectObserver, ObserverLink } from '../applications/model/messages.ts'
 import { assert } from '../base/assert.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
-import { type Deferred, deferred } from '../base/deferred.ts'
 import { describeError, type LogRecord } from '../base/logger.ts'
 import { SECOND_MS } from '../base/units.ts'
 import {
@@ -102,10 +101,10 @@ export class NodeHandle {
   /** The thread or process that is shutting down, or null. */
   #stoppingHost: NodeHost | null = null
   #observerLink: ObserverLink | undefined
-  readonly #tasks = new Map<number, Deferred<TaskResult>>()
+  readonly #tasks = new Map<number, PromiseWithResolvers<TaskResult>>()
   #taskCount = 0
-  #whenReady: Deferred<void> | null = null
-  #whenExited: Deferred<void> = deferred()
+  #whenReady: PromiseWithResolvers<void> | null = null
+  #whenExited: PromiseWithResolvers<void> = Promise.withResolvers()
   #consecutiveFailureCount = 0
   #cancelRestart: CancelTimer = () => {}
   #cancelUnfreeze: CancelTimer = () => {}
@@ -168,7 +167,7 @@ export class NodeHandle {
     if (this.state === 'starting' && this.#whenReady !== null) return this.#whenReady.promise
     assert(this.state === 'stopped' || this.state === 'failed', 'only a stopped node can be started')
     this.prepare()
-    const whenReady = deferred<void>()
+    const whenReady = Promise.withResolvers<void>()
     this.#whenReady = whenReady
     this.error = null
     this.#setState('starting')
@@ -237,7 +236,7 @@ export class NodeHandle {
   /** Resolves when the broker has done the task, or has ended. */
   runTask(task: BrokerTask): Promise<TaskResult> {
     assert(this.state === 'running', 'only a running broker takes a task')
-    const result = deferred<TaskResult>()
+    const result = Promise.withResolvers<TaskResult>()
     this.#taskCount += 1
     this.#tasks.set(this.#taskCount, result)
     this.#host?.send({ type: 'task', id: this.#taskCount, task })
@@ -297,7 +296,7 @@ export class NodeHandle {
   }
 
   #spawn(): NodeHost {
-    const whenExited = deferred<void>()
+    const whenExited = Promise.withResolvers<void>()
     this.#whenExited = whenExited
     const host = spawnHost(this.#options.isolation, `${this.role}-${this.nodeId}`, {
       onMessage: (value) => this.#handleMessage(asWorkerMessage(value)),

@@ -36,7 +36,7 @@ export function trimHeapWhenCalm(): CancelTimer {
   return () => clearInterval(timer)
 }
 
-/** Node 20 does not know a thread's CPU time. Its event loop also counts as active while other programs have the cores. */
+/** The Electron of the tests does not know a thread's CPU time. An event loop also counts as active while other programs have the cores. */
 function readBusyMs(): number {
   if (typeof process.threadCpuUsage !== 'function') return performance.eventLoopUtilization().active
   const { user, system } = process.threadCpuUsage()

@@ -1,6 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { assert } from '../base/assert.ts'
-import { deferred } from '../base/deferred.ts'
 import { DiskError } from '../base/disk.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { describeQuorum } from '../wire/generated/describe-quorum.ts'
@@ -202,7 +201,7 @@ describe('the leader of the quorum', () => {
     const fixture = await startQuorumCluster(1, 1)
     const disk = fixture.disks.get(101)
     assert(disk !== undefined, 'the controller has a disk')
-    const syncBlocker = deferred<void>()
+    const syncBlocker = Promise.withResolvers<void>()
     disk.delaySync = (path) => (path.includes('__cluster_metadata') ? syncBlocker.promise : null)
     let isCreated = false
     const topicCreation = fixture.topic('orders').then(() => {

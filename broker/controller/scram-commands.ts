@@ -1,6 +1,5 @@
 /** Sets and removes SCRAM credentials. The response has one result for each user. Source: ScramControlManager. */
 
-import { groupBy } from '../base/group-by.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { deriveScramKeys, SCRAM_ITERATIONS, scramNameById } from '../security/sasl/scram.ts'
 import type {
@@ -29,7 +28,7 @@ export function alterScramCredentials(
     })),
   ]
   const records: MetadataRecord[] = []
-  const changesByUser = groupBy(changes, ({ user }) => user)
+  const changesByUser = Map.groupBy(changes, ({ user }) => user)
   const response = [...changesByUser].map(([user, userChanges]) => {
     try {
       // As in Kafka, a mistake in the first change is reported before the repetition.

@@ -6,7 +6,6 @@
  * of its own, and this thread relays the bytes. TLS and client certificates therefore work from end to end.
  */
 import { once } from 'node:events'
-import { deferred } from '../base/deferred.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { KafkaClientOptions } from '../client/index.ts'
 import { type RunningWorker, startWorker } from '../cluster/start-worker.ts'
@@ -197,7 +196,7 @@ class ServiceHost<Settings extends ServiceSettings> {
   }
 
   async whileSuspended<Result>(work: () => Promise<Result>): Promise<Result> {
-    const resumed = deferred<void>()
+    const resumed = Promise.withResolvers<void>()
     this.#suspension = resumed.promise
     const thread = await this.#thread?.catch(() => null) // a failed start has been reported
     try {

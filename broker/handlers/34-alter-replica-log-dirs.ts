@@ -1,4 +1,3 @@
-import { groupBy } from '../base/group-by.ts'
 import { alterReplicaLogDirs } from '../wire/generated/alter-replica-log-dirs.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
@@ -16,7 +15,7 @@ export const alterReplicaLogDirsHandler = brokerHandler({
       ),
     )
     const lastMoves = new Map(moves.map((move) => [`${move.partitionIndex} ${move.name}`, move])).values()
-    const movesByTopic = groupBy(lastMoves, ({ name }) => name)
+    const movesByTopic = Map.groupBy(lastMoves, ({ name }) => name)
     return {
       results: Array.from(movesByTopic, ([topicName, topicMoves]) => ({
         topicName,

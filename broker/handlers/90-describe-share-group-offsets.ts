@@ -15,8 +15,7 @@ import { splitBy } from './split-by.ts'
 const UNKNOWN_LAG = -1
 
 type RequestedTopics =
-  | readonly { readonly topicName: string; readonly partitions: readonly number[] }[]
-  | null
+  readonly { readonly topicName: string; readonly partitions: readonly number[] }[] | null
 
 /**
  * DescribeShareGroupOffsets (key 90), v0-v1: returns the start offsets and lag of share groups. The lag is the number

@@ -19,6 +19,7 @@ export async function acceptHttp2(server: http.Server): Promise<void> {
       server.emit('request', Object.assign(message, { clientSocket: socket }), response)
     })
     // Node would read the socket itself, where `guardParser` has no effect.
+    // @ts-expect-error Node accepts a pair of its own streams, but its types list only web streams.
     const stream = Duplex.from({ readable: socket, writable: socket }).on('error', () => socket.destroy())
     http2Server.emit('connection', stream)
     guardParser(stream)

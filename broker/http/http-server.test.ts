@@ -1,7 +1,6 @@
 import http from 'node:http'
 import net from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
-import { deferred } from '../base/deferred.ts'
 import { createLogger, type LogRecord, silentLogger } from '../base/logger.ts'
 import { HttpError } from './http-error.ts'
 import { jsonReply } from './http-reply.ts'
@@ -201,7 +200,7 @@ describe('openHttpServer: errors', () => {
   })
 
   it('stops a stream when the client disconnects', async () => {
-    const streamStopped = deferred<void>()
+    const streamStopped = Promise.withResolvers<void>()
     await startServer([
       {
         method: 'GET',
@@ -228,7 +227,7 @@ async function* untilAborted(signal: AbortSignal) {
 
 describe('openHttpServer: ports and connections', () => {
   it('closes idle connections, upgraded connections and connections with an incomplete request on shutdown', async () => {
-    const connectionUpgraded = deferred<void>()
+    const connectionUpgraded = Promise.withResolvers<void>()
     await startServer([], { upgrade: () => connectionUpgraded.resolve() })
     const address = `127.0.0.1:${server.port}`
     const upgrade = `GET / HTTP/1.1\r\nHost: ${address}\r\nOrigin: http://${address}\r\nConnection: Upgrade\r\nUpgrade: x\r\n\r\n`

@@ -1,7 +1,6 @@
 /** What an `Authorization` header carries. */
 export type Credentials =
-  | { readonly token: string }
-  | { readonly username: string; readonly password: string }
+  { readonly token: string } | { readonly username: string; readonly password: string }
 
 /** Reads Basic (RFC 7617) and Bearer credentials. Returns null for anything else. */
 export function parseAuthorization(header: string): Credentials | null {

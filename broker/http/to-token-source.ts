@@ -4,12 +4,7 @@ import type { TokenSource } from './token-source.ts'
 
 /** A field that a login can lack. */
 export type RequiredOauthField =
-  | 'tokenUrl'
-  | 'username'
-  | 'password'
-  | 'assertionFile'
-  | 'grantUsername'
-  | 'grantSecret'
+  'tokenUrl' | 'username' | 'password' | 'assertionFile' | 'grantUsername' | 'grantSecret'
 
 /** Returns the source of tokens for an OAuth login. `fail` throws the error for a field that is missing. */
 export function toTokenSource(

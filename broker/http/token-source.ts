@@ -56,10 +56,7 @@ export interface AssertionSettings extends TokenEndpoint {
 
 /** A token endpoint, a command that prints a token, or a token that somebody else keeps. */
 export type TokenSource =
-  | OauthClientSettings
-  | AssertionSettings
-  | UserProgram
-  | { readonly storedToken: Credential }
+  OauthClientSettings | AssertionSettings | UserProgram | { readonly storedToken: Credential }
 
 /** A token, and what its source says about it. */
 export interface AccessToken {

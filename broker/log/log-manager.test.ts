@@ -1,7 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, it, vi } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
-import { deferred } from '../base/deferred.ts'
 import type { Disk } from '../base/disk.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { silentLogger } from '../base/logger.ts'
@@ -157,7 +156,7 @@ describe('LogManager', () => {
   it('does not block the thread while the high watermark checkpoint is written to a slow disk', async () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
-    const writeAllowed = deferred<void>()
+    const writeAllowed = Promise.withResolvers<void>()
     const write = disk.writeFile.bind(disk)
     vi.spyOn(disk, 'writeFile').mockImplementation((...args) =>
       writeAllowed.promise.then(() => write(...args)),

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
-import { deferred } from '../base/deferred.ts'
 import { silentLogger } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
 import { listSeeds } from '../testing/case-counts.ts'
@@ -123,7 +122,7 @@ describe('a log after a crash', () => {
   it('does not count records as synced that replaced others during the sync', async () => {
     const { disk, log } = openTestLog()
     for (const value of 'ab') append(log, [value])
-    const sync = deferred<void>()
+    const sync = Promise.withResolvers<void>()
     disk.delaySync = () => sync.promise
     const flush = log.flush()
     log.truncateTo(1)

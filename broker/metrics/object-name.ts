@@ -83,7 +83,7 @@ function matchesGlob(glob: string, text: string): boolean {
   let globIndex = 0
   let indexAfterStar = -1
   let retryIndex = 0
-  for (let index = 0; index < text.length; ) {
+  for (let index = 0; index < text.length;) {
     if (glob[globIndex] === '*') {
       indexAfterStar = ++globIndex
       retryIndex = index

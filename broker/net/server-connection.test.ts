@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { SLICE_MS } from '../base/background-work.ts'
 import { BufferPool } from '../base/buffer-pool.ts'
 import { ManualClock } from '../base/clock.ts'
-import { deferred } from '../base/deferred.ts'
 import { silentLogger } from '../base/logger.ts'
 import type { ConnectionHandler, NetworkConnection } from '../base/network.ts'
 import { withLengthPrefix } from '../wire/frame.ts'
@@ -61,7 +60,7 @@ class ManualConnection implements NetworkConnection {
  */
 function openConnection(msPerRequest = 0) {
   const peer = new ManualConnection()
-  const pendingResponses = new Map<string, ReturnType<typeof deferred<Response>>>()
+  const pendingResponses = new Map<string, ReturnType<typeof Promise.withResolvers<Response>>>()
   const sentResponses: string[] = []
   const buffers = new BufferPool()
   const clock = new ManualClock()
@@ -78,7 +77,7 @@ function openConnection(msPerRequest = 0) {
       isPipelined: (frame) => frame.toString().startsWith('p'),
       process: (frame) => {
         if (msPerRequest > 0) clock.advance(msPerRequest)
-        const respond = deferred<Response>()
+        const respond = Promise.withResolvers<Response>()
         pendingResponses.set(frame.toString(), respond)
         return respond.promise
       },

@@ -5,7 +5,6 @@
  */
 
 import { runInSlices } from '../base/background-work.ts'
-import { deferred } from '../base/deferred.ts'
 import { DisposableStack } from '../base/disposable.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -49,7 +48,7 @@ class BrokerNode implements RunningNode {
   readonly #options: NodeOptions
   readonly #logger: Logger
   readonly #resources = new DisposableStack()
-  readonly #readyForClients = deferred<void>()
+  readonly #readyForClients = Promise.withResolvers<void>()
   readonly #components: BrokerComponents
   #lifecycle: BrokerLifecycle | null = null
   #hasAppliedMetadata = false

@@ -5,7 +5,6 @@
 
 import { afterEach, describe, expect, it } from 'vitest'
 import { type BufferLease, BufferPool } from '../base/buffer-pool.ts'
-import { deferred } from '../base/deferred.ts'
 import { NEWEST_RELEASE } from '../base/kafka-releases.ts'
 import { silentLogger } from '../base/logger.ts'
 import type { NetworkConnection } from '../base/network.ts'
@@ -193,7 +192,7 @@ async function fetchAll(
   })
   const assembler = new FrameAssembler({ maxFrameBytes: 64 * MIB })
   const frames: Buffer[] = []
-  const allFrames = deferred<Buffer[]>()
+  const allFrames = Promise.withResolvers<Buffer[]>()
   let receivedBytes = 0
   connection.setHandler({
     onData: (chunk) => {

@@ -44,7 +44,12 @@ export async function claimPort(address: PortAddress, listen: () => Promise<Open
   const twin = await openRelay({ host: IPV6_LOOPBACK, port: opened.port }, async () => opened.port).catch(
     () => null,
   )
-  return { port: opened.port, close: async () => void (await Promise.all([opened.close(), twin?.close()])) }
+  return {
+    port: opened.port,
+    close: async () => {
+      await Promise.all([opened.close(), twin?.close()])
+    },
+  }
 }
 
 /** True for the error of a port that is in use or reserved. */

@@ -10,10 +10,7 @@ import type { ClientQuotaRecordEntity } from '../wire/generated/client-quota-rec
 
 /** The names of the quotas that apply to users and client ids. */
 export type ClientQuotaName =
-  | 'producer_byte_rate'
-  | 'consumer_byte_rate'
-  | 'request_percentage'
-  | 'controller_mutation_rate'
+  'producer_byte_rate' | 'consumer_byte_rate' | 'request_percentage' | 'controller_mutation_rate'
 
 /** The quotas of one entity in the metadata image. */
 export interface QuotaEntry {

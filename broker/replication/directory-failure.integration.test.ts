@@ -70,7 +70,7 @@ describe('a broker with several log directories', () => {
     const producerLoops = PARTITIONS.map(async (partition) => {
       for (let count = 0; !isStopped; count += 1) {
         const value = `${partition}/${count}`
-        for (let isAcknowledged = false; !isAcknowledged && !isStopped; ) {
+        for (let isAcknowledged = false; !isAcknowledged && !isStopped;) {
           const { leaderId } = await cluster.partition('t', partition, 3)
           await yieldToEventLoop()
           if (leaderId < 0) continue
@@ -283,7 +283,7 @@ describe('a broker with several log directories', () => {
 
   const fetchAllValues = async (partition: number, broker: number): Promise<string[]> => {
     const values: string[] = []
-    for (let offset = 0; ; ) {
+    for (let offset = 0; ;) {
       const { records, highWatermark } = await cluster.fetch('t', offset, { partition, broker })
       if (records === null || records.length === 0 || offset >= highWatermark) return values
       for (const header of splitBatches(records, 'tolerant')) {

@@ -3,7 +3,6 @@
  * next request contains only changes. It does no network I/O.
  */
 
-import { groupBy } from '../base/group-by.ts'
 import type {
   FetchRequestForgottenTopicInput,
   FetchRequestInput,
@@ -126,7 +125,7 @@ function isSamePosition(a: FetchPosition, b: FetchPosition): boolean {
 }
 
 function groupByTopic(positions: readonly FetchPosition[]): [Uuid, FetchPosition[]][] {
-  return [...groupBy(positions, ({ topicId }) => topicId)]
+  return [...Map.groupBy(positions, ({ topicId }) => topicId)]
 }
 
 function toRequestPartition(position: FetchPosition): FetchRequestPartitionInput {

@@ -7,7 +7,6 @@
 import { assert } from '../base/assert.ts'
 import { runInSlices } from '../base/background-work.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
-import { deferred } from '../base/deferred.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { FailedDirectory, LogDirectories } from '../log/log-directories.ts'
 import type { AppendOrigin, AppendResult } from '../log/log-types.ts'
@@ -77,7 +76,7 @@ export class ReplicaManager {
   readonly #flusher: CountFlusher
   readonly #backlog: ImageBacklog
   #isApplyingBacklog = false
-  #upToDate = deferred<void>()
+  #upToDate = Promise.withResolvers<void>()
   #cancelBacklogTask: CancelTimer = () => {}
   #listeners: LeadershipListener[] = []
   #image: ClusterImage
@@ -237,7 +236,7 @@ export class ReplicaManager {
     this.#backlog.add(changes)
     if (this.#isApplyingBacklog) return
     this.#isApplyingBacklog = true
-    this.#upToDate = deferred()
+    this.#upToDate = Promise.withResolvers()
     this.#cancelBacklogTask = runInSlices(this.#clock, () => this.#applyBacklogStep())
   }
 

@@ -51,7 +51,7 @@ describe('AlterReplicaLogDirs', () => {
 
   const fetchAllOffsets = async () => {
     const fetchedOffsets: number[] = []
-    for (let offset = 0; ; ) {
+    for (let offset = 0; ;) {
       const { records } = await cluster.fetch('t', offset)
       if (records === null || records.length === 0) return fetchedOffsets
       for (const header of splitBatches(records, 'tolerant')) {

@@ -3,7 +3,6 @@
  * many records.
  */
 import { afterEach, describe, expect, it } from 'vitest'
-import { deferred } from '../base/deferred.ts'
 import { DiskError } from '../base/disk.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { offsetForLeaderEpoch } from '../wire/generated/offset-for-leader-epoch.ts'
@@ -30,7 +29,7 @@ afterEach(async () => {
 
 /** Counts the fsync calls for the `orders` log on a broker's disk, and blocks them until `releaseSyncs` is called. */
 function blockSyncs(fixture: ClusterFixture, broker: number): { readonly count: number } {
-  const unblock = deferred<void>()
+  const unblock = Promise.withResolvers<void>()
   const syncs = { count: 0 }
   const disk = fixture.disks.get(broker)
   if (disk === undefined) throw new TypeError('the broker has no disk')

@@ -63,7 +63,7 @@ export class DeadLetterWriter {
   async write(source: Source, failures: readonly FailedRange[]): Promise<void> {
     try {
       let remaining = [...failures].sort((a, b) => a.first - b.first)
-      for (let fetchOffset = 0; remaining[0] !== undefined; ) {
+      for (let fetchOffset = 0; remaining[0] !== undefined;) {
         fetchOffset = Math.max(fetchOffset, remaining[0].first)
         const { letters, nextOffset } = await this.#retry(source, async () =>
           this.#readLetters(source, remaining, fetchOffset),

@@ -28,7 +28,7 @@ function acquire(
 ) {
   const first = inFlight.nextFetchOffset() ?? last + 1
   const spans = []
-  for (let batchStart = first; batchStart <= last; ) {
+  for (let batchStart = first; batchStart <= last;) {
     const endOffset = Math.min(last, batchStart - (batchStart % 10) + 9)
     spans.push({ first: batchStart, last: endOffset })
     batchStart = endOffset + 1

@@ -47,8 +47,7 @@ export interface StateSummary {
 
 /** The result for one share partition of a request: a value or an error. */
 export type Outcome<Value> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly error: Error }
+  { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly error: Error }
 
 /** Access to the stored states. On failure, the methods reject with KafkaError. */
 export interface ShareStateStore {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { pickSeed } from '../testing/case-counts.ts'
 import { readOtlpValues } from './otlp-values.ts'
@@ -22,8 +22,8 @@ it('returns the largest data point of a Gauge metric, and the total of the data 
   expect(Object.fromEntries(readOtlpValues(PUSH_PAYLOAD))).toEqual({ 'latency.max': 5, 'sent.total': 7 })
 })
 
-it('ignores the malformed parts of a push', () => {
-  fc.assert(
+it('ignores the malformed parts of a push', async () => {
+  await fc.assert(
     fc.property(fc.nat(PUSH_PAYLOAD.length - 1), fc.nat(255), (index, byte) =>
       [...readOtlpValues(Buffer.from(PUSH_PAYLOAD).fill(byte, index, index + 1)).values()].every(
         Number.isFinite,

@@ -18,7 +18,7 @@ await runWorker(async (_, port) => {
   const { port1, port2 } = new MessageChannel()
   port1.on('message', async () => {
     await Promise.resolve()
-    for (const endMs = performance.now() + BUSY_MS; performance.now() < endMs; );
+    for (const endMs = performance.now() + BUSY_MS; performance.now() < endMs;);
     setImmediate(() => port2.postMessage(null))
   })
   port2.postMessage(null)

@@ -190,7 +190,7 @@ export async function endTransaction(
 export async function readCommittedValues(fixture: ClusterFixture, broker = 1): Promise<string[]> {
   const values: string[] = []
   const abortedProducers = new Set<Int64>()
-  for (let fetchOffset = 0; ; ) {
+  for (let fetchOffset = 0; ;) {
     const { records, abortedTransactions } = await fetchCommitted(fixture, { fetchOffset, broker })
     const headers = splitBatches(records ?? Buffer.alloc(0), 'tolerant')
     if (records === null || headers.length === 0) return values

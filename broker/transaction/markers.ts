@@ -4,7 +4,6 @@
  */
 import { assert } from '../base/assert.ts'
 import { type Clock, delay } from '../base/clock.ts'
-import { groupBy } from '../base/group-by.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import { SECOND_MS } from '../base/units.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
@@ -138,7 +137,7 @@ export class TransactionMarkerSender {
   }
 
   async #send(leaderId: number, batch: readonly QueuedMarker[]): Promise<void> {
-    const markersByTransaction = groupBy(batch, ({ transaction }) => transaction)
+    const markersByTransaction = Map.groupBy(batch, ({ transaction }) => transaction)
     const markerLists = [...markersByTransaction]
     try {
       const response = await this.#options.channels.send(leaderId, writeTxnMarkers, {

@@ -2,13 +2,7 @@ import { assert } from '../base/assert.ts'
 
 /** States of a transaction, as Kafka spells them. */
 export type TransactionState =
-  | 'Empty'
-  | 'Ongoing'
-  | 'PrepareCommit'
-  | 'PrepareAbort'
-  | 'CompleteCommit'
-  | 'CompleteAbort'
-  | 'Dead'
+  'Empty' | 'Ongoing' | 'PrepareCommit' | 'PrepareAbort' | 'CompleteCommit' | 'CompleteAbort' | 'Dead'
 
 /** The states, indexed by the id that is stored in the log. */
 export const TRANSACTION_STATES: readonly TransactionState[] = [

@@ -142,7 +142,7 @@ export class TransactionVerifier {
     const stopTimer = this.timer.start()
     let results = await this.#verifyWithCoordinator(request, initialResults)
     let backoffMs = Math.min(INITIAL_BACKOFF_MS, retryBackoffMs)
-    for (let waitedMs = 0; waitedMs < retryBackoffMaxMs && results.some(mustRetry); ) {
+    for (let waitedMs = 0; waitedMs < retryBackoffMaxMs && results.some(mustRetry);) {
       await delay(this.#options.clock, backoffMs)
       waitedMs += backoffMs
       backoffMs = Math.min(2 * backoffMs, retryBackoffMs)

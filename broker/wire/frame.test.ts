@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { BufferPool } from '../base/buffer-pool.ts'
 import { caseCount, pickSeed } from '../testing/case-counts.ts'
@@ -15,8 +15,8 @@ function assembleFrames(chunks: readonly Buffer[], maxFrameBytes = MAX_FRAME_BYT
 }
 
 describe('FrameAssembler', () => {
-  it('returns the same frames regardless of how the stream is split into chunks', () => {
-    fc.assert(
+  it('returns the same frames regardless of how the stream is split into chunks', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 30 }), { maxLength: 6 }),
         fc.array(fc.nat({ max: 9 }), { minLength: 1, maxLength: 200 }),
@@ -53,8 +53,8 @@ describe('FrameAssembler', () => {
     expect(receivedFrames.map(String)).toEqual(['first', ''])
   })
 
-  it('returns the same frames when data is read directly into `freeSpace`, and releases all memory', () => {
-    fc.assert(
+  it('returns the same frames when data is read directly into `freeSpace`, and releases all memory', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.nat({ max: 3_000_000 }), { minLength: 1, maxLength: 5 }),
         fc.array(fc.integer({ min: 1, max: 400_000 }), { minLength: 1, maxLength: 60 }),

@@ -134,7 +134,7 @@ function readMessage(buffer: Buffer, { position, sizeBytes, lastOffset }: Legacy
 /** Returns the messages in a wrapper, with absolute offsets. */
 function readWrappedMessages(bytes: Buffer, wrapper: Message): Message[] {
   const messages: Message[] = []
-  for (let position = 0; position < bytes.length; ) {
+  for (let position = 0; position < bytes.length;) {
     if (!isBatchComplete(bytes, position)) throw corruptRecordError('a compressed message is incomplete')
     const entry = readEntry(bytes, position)
     const message = readMessage(bytes, entry)

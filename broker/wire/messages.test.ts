@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { CASE_STEP, caseCount, pickSeed } from '../testing/case-counts.ts'
 import type { MessageCodec } from './codec.ts'
@@ -53,9 +53,9 @@ describe.each(messageTypes)('$name', (messageType) => {
     arbitrary: messageArbitrary(messageType.fields, version),
   }))
 
-  it('has the same values after encoding and decoding, in every version', () => {
+  it('has the same values after encoding and decoding, in every version', async () => {
     for (const { version, arbitrary } of versionCases) {
-      fc.assert(
+      await fc.assert(
         fc.property(arbitrary, (value) => {
           const bytes = encode(messageType, value, version)
           const reader = new Reader(bytes)
@@ -67,9 +67,9 @@ describe.each(messageTypes)('$name', (messageType) => {
     }
   })
 
-  it('is rejected if it is incomplete', () => {
+  it('is rejected if it is incomplete', async () => {
     for (const { version, arbitrary } of versionCases) {
-      const [value] = fc.sample(arbitrary, { numRuns: 1, seed: SEED })
+      const [value] = await fc.sample(arbitrary, { numRuns: 1, seed: SEED })
       const bytes = encode(messageType, value, version)
       for (let length = 0; length < bytes.length; length += CASE_STEP) {
         expect(decodeOutcome(messageType, bytes.subarray(0, length), version)).toBe('INVALID_REQUEST')
@@ -77,16 +77,16 @@ describe.each(messageTypes)('$name', (messageType) => {
     }
   })
 
-  it('either returns a value or throws a KafkaError when corrupt or random bytes are decoded', () => {
+  it('either returns a value or throws a KafkaError when corrupt or random bytes are decoded', async () => {
     for (const { version, arbitrary } of versionCases) {
-      const [value] = fc.sample(arbitrary, { numRuns: 1, seed: SEED })
+      const [value] = await fc.sample(arbitrary, { numRuns: 1, seed: SEED })
       const bytes = encode(messageType, value, version)
       const randomBytesArbitrary = fc.uint8Array({ maxLength: 60 })
       const mutationArbitrary = fc.tuple(
         fc.nat({ max: Math.max(0, bytes.length - 1) }),
         fc.integer({ min: 0, max: 255 }),
       )
-      fc.assert(
+      await fc.assert(
         fc.property(randomBytesArbitrary, mutationArbitrary, (randomBytes, [position, byte]) => {
           const corruptBytes = Buffer.from(bytes)
           if (corruptBytes.length > 0) corruptBytes[position] = byte
@@ -119,7 +119,7 @@ describe.each(messageTypes)('$name', (messageType) => {
 })
 
 describe('every API', () => {
-  it('ignores unknown tagged fields', () => {
+  it('ignores unknown tagged fields', async () => {
     for (const { codec, schema } of apis) {
       if (codec.maxVersion < codec.firstFlexibleVersion) continue
       const version = codec.maxVersion
@@ -129,7 +129,7 @@ describe('every API', () => {
         fields: schema.request,
         codec: codec.request,
       }
-      const [value] = fc.sample(messageArbitrary(withoutTaggedFields(schema.request), version), {
+      const [value] = await fc.sample(messageArbitrary(withoutTaggedFields(schema.request), version), {
         numRuns: 1,
         seed: SEED,
       })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { pickSeed } from '../testing/case-counts.ts'
 import { Reader } from './reader.ts'
@@ -35,8 +35,8 @@ describe('varints', () => {
     expect(unzigzag(unsignedValue)).toBe(signedValue)
   })
 
-  it('round-trips every int32', () => {
-    fc.assert(
+  it('round-trips every int32', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (value) => {
         const writer = new Writer()
         writer.varint(value)

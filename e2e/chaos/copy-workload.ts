@@ -263,7 +263,7 @@ async function verifyCopies(
   const copiedNumbers = new Set<number>()
   let copiedSum = 0
   let duplicateCount = 0
-  for (let emptyPolls = 0; emptyPolls < MAX_EMPTY_POLLS; ) {
+  for (let emptyPolls = 0; emptyPolls < MAX_EMPTY_POLLS;) {
     const records = await consumer.poll({ maxWaitMs: 500 })
     emptyPolls = records.length === 0 ? emptyPolls + 1 : 0
     for (const { value } of records) {

@@ -127,7 +127,7 @@ async function verifyLog(
   const lastValueByPartition = partitions.map(() => -1)
   let duplicateCount = 0
   let outOfOrderCount = 0
-  for (let emptyPolls = 0; emptyPolls < MAX_EMPTY_POLLS; ) {
+  for (let emptyPolls = 0; emptyPolls < MAX_EMPTY_POLLS;) {
     const records = await consumer.poll({ maxWaitMs: 500 })
     emptyPolls = records.length === 0 ? emptyPolls + 1 : 0
     for (const { partition, value } of records) {

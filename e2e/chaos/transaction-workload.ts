@@ -120,7 +120,7 @@ export async function runTransactionWorkload(plan: ChaosPlan): Promise<Transacti
  * same transactional id.
  */
 async function produce(run: WorkloadRun, producerIndex: number, random: Random): Promise<void> {
-  for (let isLastProducer = false; !isLastProducer; ) {
+  for (let isLastProducer = false; !isLastProducer;) {
     const client = createChaosClient(run.cluster, `ledger-${producerIndex}`)
     const transactionalProducer = client.transactionalProducer({
       transactionalId: `ledger-${producerIndex}`,

@@ -127,7 +127,7 @@ async function check(run: RunContext, client: KafkaClient): Promise<void> {
   const consumer = client.consumer()
   consumer.assign(assignments.map(({ partition }) => ({ topic: TOPIC, partition, offset: 'earliest' })))
   const expectedCount = acknowledged.size + PARTITION_COUNT * RECORDS_PER_PARTITION
-  for (let readCount = 0; readCount < expectedCount; ) {
+  for (let readCount = 0; readCount < expectedCount;) {
     const records = await consumer.poll({ maxWaitMs: 30_000 })
     if (records.length === 0) throw new CheckFailure(`${expectedCount - readCount} records are missing`)
     for (const { partition, offset, key } of records)

@@ -15,7 +15,9 @@ const POLL_INTERVAL_MS = 200
  * program exits with code 0.
  */
 function createJavaRunner(mainClass: string): Program['run'] {
-  return async ({ bootstrap, commands }) => void (await commands.run(javaCommand(mainClass, [bootstrap])))
+  return async ({ bootstrap, commands }) => {
+    await commands.run(javaCommand(mainClass, [bootstrap]))
+  }
 }
 
 const WORDS = ['order', 'payment', 'click', 'customer', 'refund']

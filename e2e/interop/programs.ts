@@ -43,7 +43,9 @@ import { goCommand, goTestCommand, pythonCommand, rustCommand } from './toolchai
  * passes if the program exits with code 0.
  */
 function runWithBootstrap(buildCommand: (args: readonly string[]) => Command): Program['run'] {
-  return async ({ bootstrap, commands }: RunContext) => void (await commands.run(buildCommand([bootstrap])))
+  return async ({ bootstrap, commands }: RunContext) => {
+    await commands.run(buildCommand([bootstrap]))
+  }
 }
 
 const FRANZ_GO_MODULE = 'github.com/twmb/franz-go'

@@ -2,7 +2,6 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { deferred } from '../../broker/base/deferred.ts'
 import { type RunningCluster, startCluster } from '../../broker/launch/start-cluster.ts'
 import { CheckFailure } from './checks.ts'
 import { CommandRunner } from './commands.ts'
@@ -93,7 +92,7 @@ async function runWithTimeout(
   interruptSignal: AbortSignal,
   run: () => Promise<void>,
 ): Promise<void> {
-  const { promise: whenStopped, reject } = deferred<never>()
+  const { promise: whenStopped, reject } = Promise.withResolvers<never>()
   const stop = (reason: string) => {
     void commands.killAll(reason)
     reject(new CheckFailure(reason))

@@ -260,13 +260,14 @@ export const PICTURES: Readonly<Record<string, (page: Page, app: PicturedApp) =>
       await fields.nth(index).fill(text)
   },
   'my-access-light': async (page, { dataDirectory, resources }) => {
-    const listeners = resources.adopt(await startLoupeListeners(), async (each) => void (await each.stop()))
+    const listeners = resources.adopt(await startLoupeListeners(), async (each) => {
+      await each.stop()
+    })
     const owner = resources.adopt(await fillCluster(listeners), (each) => each.close())
     await grant(owner, 'dev', TEAM_RULES)
-    const backend = resources.adopt(
-      await openBackend(dataDirectory, 'read'),
-      async (each) => void (await each.close()),
-    )
+    const backend = resources.adopt(await openBackend(dataDirectory, 'read'), async (each) => {
+      await each.close()
+    })
     const id = await saveConnection(
       backend.client,
       'Shared',

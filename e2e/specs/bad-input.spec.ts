@@ -245,10 +245,9 @@ test('reports that the topic was deleted, and keeps the loaded records visible',
   await goToRoute(page, '#/c/local/topics/e2e.bytes')
   await expect(recordGrid(page, 'e2e.bytes')).toContainText('text')
   await goTo(page, 'Local clusters')
-  await withKafkaClient(
-    await readBrokerAddress(page),
-    async (client) => void (await client.admin.deleteTopics(['e2e.bytes'])),
-  )
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
+    await client.admin.deleteTopics(['e2e.bytes'])
+  })
   await goToRoute(page, '#/c/local/topics/e2e.bytes')
   await expect(page.getByRole('alert').filter({ hasText: 'Topic e2e.bytes was deleted.' })).toBeVisible()
   await expect(page.getByText(/partitions? ha(s|ve) a leader/)).toHaveCount(0)

@@ -25,7 +25,9 @@ let home: string
 test.afterAll(() => resources.disposeAsync())
 
 test('marks counts and lag as lower bounds', async ({ loupe: { page, dataDirectory } }) => {
-  const listeners = resources.adopt(await startLoupeListeners(), async (each) => void (await each.stop()))
+  const listeners = resources.adopt(await startLoupeListeners(), async (each) => {
+    await each.stop()
+  })
   owner = resources.adopt(await fillCluster(listeners), (each) => each.close())
   proxy = resources.adopt(await startCountingProxy(listeners.secured), (each) => each.close())
   await grant(owner, 'dev', [...TEAM_RULES, ['DENY', 'READ', 'TOPIC', 'team.audit']])

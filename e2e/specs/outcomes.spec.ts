@@ -17,7 +17,9 @@ test('says that an outcome is unknown, and settles it when the cluster answers a
   loupe: { page, dataDirectory },
 }) => {
   await using resources = new AsyncDisposableStack()
-  const listeners = resources.adopt(await startLoupeListeners(), async (each) => void (await each.stop()))
+  const listeners = resources.adopt(await startLoupeListeners(), async (each) => {
+    await each.stop()
+  })
   const owner = resources.adopt(await fillCluster(listeners), (each) => each.close())
   const link = resources.adopt(new FaultyLink(), (each) => each.close())
   const bootstrap = await link.addBroker(listeners.open)

@@ -89,7 +89,9 @@ test('reads the selected topics in one list', async ({ loupe: { page } }) => {
   const readLink = () => page.evaluate(() => navigator.clipboard.readText())
   await expect.poll(readLink).toContain('recordTopic')
   await page.keyboard.press('ControlOrMeta+W')
-  await withKafkaClient(bootstrap, async ({ admin }) => void (await admin.deleteTopics(TOPICS.slice(2))))
+  await withKafkaClient(bootstrap, async ({ admin }) => {
+    await admin.deleteTopics(TOPICS.slice(2))
+  })
   await page.keyboard.press('ControlOrMeta+K')
   await page.getByRole('combobox', { name: 'Go to anything' }).fill(await readLink())
   await expect(page.getByRole('dialog').getByRole('option').first()).toBeVisible()

@@ -1,6 +1,6 @@
 /** Checks that the broker handles invalid requests and overload like Apache Kafka, and keeps serving other clients. */
 import zlib from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { brokerHandlerTable } from '#broker/handlers/table'
@@ -124,7 +124,7 @@ describe('invalid frames', () => {
       const handler = brokerHandlerTable.get(codec.key)
       if (handler === undefined) continue
       const version = handler.versions.max
-      const [request] = fc.sample(invalidRequestArbitrary(schema.request, version, { topicIds: [] }), {
+      const [request] = await fc.sample(invalidRequestArbitrary(schema.request, version, { topicIds: [] }), {
         numRuns: 1,
         seed: pickSeed(9),
       })
@@ -381,7 +381,7 @@ describe('a broker that receives invalid values', () => {
       const handler = brokerHandlerTable.get(codec.key)
       if (handler === undefined) continue
       for (let version = handler.versions.min; version <= handler.versions.max; version += 1) {
-        const requests = fc.sample(invalidRequestArbitrary(schema.request, version, existingTopics), {
+        const requests = await fc.sample(invalidRequestArbitrary(schema.request, version, existingTopics), {
           numRuns: 12,
           seed: pickSeed(31) + version,
         })

@@ -317,7 +317,7 @@ it.for(listSeeds(12))(
     await checkRead(world, async () => {
       const [ids, notes]: [string[], string[]] = [[], []]
       const unseenMs = new Set(timesMs)
-      for (let next: ScanInput | null = input; next !== null; ) {
+      for (let next: ScanInput | null = input; next !== null;) {
         const events = await collect(world.messages.read(next, world.controller))
         const [progress, done] = events.slice(-2)
         assert(progress?.type === 'progress' && done?.type === 'done')

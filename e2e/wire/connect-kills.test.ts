@@ -43,7 +43,9 @@ it('loses and repeats no change', {
       { stdio: ['ignore', 'pipe', 'inherit'] },
     )
     const [line] = await once(child.stdout, 'data')
-    const kill = async () => void (child.kill('SIGKILL') && (await once(child, 'exit')))
+    const kill = async () => {
+      if (child.kill('SIGKILL')) await once(child, 'exit')
+    }
     return { url: String(JSON.parse(line).connect), kill }
   }
   let worker = await startWorker()

@@ -59,7 +59,9 @@ async function readRealCommit(client: ClientName, situation: Situation) {
   const { name: topic, values } = situation
   const groupId = `${client}-${topic}`
   const consumer = await startTroubledConsumer(client, { ...situation, bootstrap, groupId, topic })
-  onTestFinished(async () => void (await consumer.stop()))
+  onTestFinished(async () => {
+    await consumer.stop()
+  })
   const readMember = async () => (await admin.describeGroups([groupId]))[0]?.members[0]
   const readCommit = async () => (await admin.listGroupOffsets([groupId]))[0]?.partitions[0]?.offset ?? null
   if (values.some((value) => value === 'bad'))

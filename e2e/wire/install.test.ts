@@ -12,8 +12,8 @@ import { repositoryRoot, UserProject } from './user-project.ts'
 const MAX_PACKED_BYTES = 30e6
 const MAX_INSTALLED_BYTES = 150e6
 
-/** The oldest Node that the package supports. On it, npm skips the bundler's native binding. */
-const OLDEST_NODE = '20.15.0'
+/** The oldest Node that the package supports. */
+const OLDEST_NODE = '26.0.0'
 
 const REQUIRES_POSIX = skipUnless(process.platform !== 'win32', 'this test uses signals and POSIX paths')
 const REQUIRES_NODE_PACKAGE = skipUnless(

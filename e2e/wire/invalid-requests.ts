@@ -2,7 +2,7 @@
  * Creates random requests that are well-formed but contain invalid values. The requests are generated from the protocol
  * schemas, so new APIs are included automatically.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Int64, toInt64 } from '#broker/base/int64'
 import { ZERO_UUID } from '#broker/wire/reader'
 import { encodeBatch } from '#broker/wire/record-batch-records'

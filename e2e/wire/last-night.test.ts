@@ -38,7 +38,9 @@ it('recovers the lag and the members that a watcher has seen', {
     'log.cleaner.dedupe.buffer.size': 4_000_000,
     'group.initial.rebalance.delay.ms': 0,
   })
-  resources.defer(async () => void (await kafka.stop()))
+  resources.defer(async () => {
+    await kafka.stop()
+  })
   const { open } = kafka
   const options = { bootstrapServers: [open], clientId: 'watcher', runtime: systemRuntime }
   const owner = resources.adopt(new KafkaClient(options), (each) => each.close())
@@ -46,7 +48,9 @@ it('recovers the lag and the members that a watcher has seen', {
   const python = spawn(PYTHON, [path.join(import.meta.dirname, 'python/watched_groups.py'), open, TOPIC], {
     stdio: ['pipe', 'ignore', 'inherit'],
   })
-  resources.defer(async () => void (python.kill('SIGKILL') && (await once(python, 'exit'))))
+  resources.defer(async () => {
+    if (python.kill('SIGKILL')) await once(python, 'exit')
+  })
   const tell = (...lines: string[]) => python.stdin.write(`${lines.join('\n')}\n`)
 
   const watched: { groupId: string; timeMs: number; lag: number; clientIds: string }[] = []

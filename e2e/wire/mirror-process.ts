@@ -15,6 +15,8 @@ export function startMirror(lines: readonly string[], ...flags: string[]) {
     child.kill(signal)
     return whenExited
   }
-  onTestFinished(async () => void (await stop('SIGKILL')))
+  onTestFinished(async () => {
+    await stop('SIGKILL')
+  })
   return { output: () => output, whenExited, stop }
 }

@@ -32,7 +32,12 @@ const CLUSTERS: Record<string, () => Promise<{ bootstrap: string; stop: () => Pr
     process.env['LOUPE_KAFKA_CLASSPATH'] !== undefined && {
       'Apache Kafka': async () => {
         const kafka = await startApacheListeners()
-        return { bootstrap: kafka.open, stop: async () => void (await kafka.stop()) }
+        return {
+          bootstrap: kafka.open,
+          stop: async () => {
+            await kafka.stop()
+          },
+        }
       },
     }),
 }
@@ -156,10 +161,9 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
     await vi.waitFor(() => expect(handled.get('healthy')).not.toContain(0), POLL)
     loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
     resources.adopt(await loupe.startApp(), (each) => each.dispose())
-    client = resources.adopt(
-      await openBackend(loupe.dataDirectory, 'read'),
-      async (each) => void (await each.close()),
-    ).client
+    client = resources.adopt(await openBackend(loupe.dataDirectory, 'read'), async (each) => {
+      await each.close()
+    }).client
     proxy = resources.adopt(await startCountingProxy(bootstrap), (each) => each.close())
     connectionId = await saveConnection(client, 'Far', proxy)
   }, scaleTimeout(120_000))

@@ -49,10 +49,9 @@ for (const { name, reason, command } of SERVERS)
     const server = commands.start(command)
     await server.waitForOutput('its address', (text) => text.includes('\n'))
     const bootstrap = server.stdout().trim()
-    const backend = resources.adopt(
-      await openBackend(dataDirectory, 'read'),
-      async (each) => void (await each.close()),
-    )
+    const backend = resources.adopt(await openBackend(dataDirectory, 'read'), async (each) => {
+      await each.close()
+    })
     const connectionId = await saveConnection(backend.client, 'Other', { bootstrap, addresses: {} })
     const run = async (line: string) => {
       const flags = ['--connection', connectionId, '--data-dir', dataDirectory]

@@ -43,7 +43,7 @@ export class RawClient {
 
   private constructor(socket: net.Socket) {
     this.#socket = socket
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       this.#assembler.push(chunk, (frame) => {
         const correlationId = frame.readInt32BE(0)
         this.responseCorrelationIds.push(correlationId)

@@ -91,7 +91,7 @@ describe('without Node', {
     needs('python3 -m ensurepip --version'),
     async () => {
       await project.run(`python3 -m venv venv
-      pip install archives/*.whl confluent-kafka==2.16.2 pytest==9.2.0 pytest-repeat==0.9.4 pytest-xdist==3.9.0 ruff==0.17.8 mypy==2.5.0
+      pip install archives/*.whl confluent-kafka==2.16.2 pytest==9.2.0 pytest-repeat==0.9.4 pytest-xdist==3.9.0 ruff==0.17.9 mypy==2.5.0
       ruff check --no-cache "$ROOT/kits"; ruff format --no-cache --check "$ROOT/kits"; mypy --strict "$ROOT/kits/python"`)
       project.write(
         'python/test_more.py',

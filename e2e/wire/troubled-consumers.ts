@@ -3,7 +3,6 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import path from 'node:path'
 import kafkajs from 'kafkajs'
-import { deferred } from '#broker/base/deferred'
 import type { ClientName, ConsumerSettings } from '../../electron/testing/consumers/simulated-consumer.ts'
 import { JAVA_FLAGS, PYTHON } from './external-clients.ts'
 
@@ -49,7 +48,7 @@ async function startKafkajs({
     maxWaitTimeInMs: 200,
     retry: { retries: 0, restartOnFailure: async () => false },
   })
-  const stopped = deferred<void>()
+  const stopped = Promise.withResolvers<void>()
   const consumer = { hasMetBadRecord: false, stop: () => (stopped.resolve(), member.disconnect()) }
   await member.subscribe({ topic, fromBeginning: startsAt === 'earliest' })
   await member.run({

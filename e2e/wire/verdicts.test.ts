@@ -44,10 +44,9 @@ it('tells slow, blocked, crashing and stopped consumers apart', {
   ])
   const loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
   resources.adopt(await loupe.startApp(), (each) => each.dispose())
-  const { client } = resources.adopt(
-    await openBackend(loupe.dataDirectory, 'read'),
-    async (each) => void (await each.close()),
-  )
+  const { client } = resources.adopt(await openBackend(loupe.dataDirectory, 'read'), async (each) => {
+    await each.close()
+  })
 
   const stop = new AbortController()
   const tasks: Promise<unknown>[] = []
@@ -58,7 +57,10 @@ it('tells slow, blocked, crashing and stopped consumers apart', {
       })(),
     )
   // It runs before the other hook, because the tasks still add resources.
-  onTestFinished(async () => (stop.abort(), void (await Promise.all(tasks))), scaleTimeout(60_000))
+  onTestFinished(async () => {
+    stop.abort()
+    await Promise.all(tasks)
+  }, scaleTimeout(60_000))
   const producer = owner.producer()
   let endOffset = 0
   repeat(async () => {
@@ -221,13 +223,14 @@ for (const [name, requirement] of [
       startsAt: 'earliest',
       atBadRecord: 'blocks',
     })
-    resources.defer(async () => void (await consumer.stop()))
+    resources.defer(async () => {
+      await consumer.stop()
+    })
     const loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
     resources.adopt(await loupe.startApp(), (each) => each.dispose())
-    const { client } = resources.adopt(
-      await openBackend(loupe.dataDirectory, 'read'),
-      async (each) => void (await each.close()),
-    )
+    const { client } = resources.adopt(await openBackend(loupe.dataDirectory, 'read'), async (each) => {
+      await each.close()
+    })
     const connectionId = await saveConnection(client, 'Far', { bootstrap, addresses: {} })
     const listCauses = async () => {
       await send('orders', ['good', 'good'])

@@ -91,7 +91,9 @@ class Desk {
   async openApp(): Promise<void> {
     const flags = `--headless --no-demo --brokers 1 --cluster-port ${this.ports[0]}`.split(' ')
     const { child, output, result } = this.loupe.start(['app', ...flags])
-    this.#close = async (signal) => void (child.kill(signal) && (await result))
+    this.#close = async (signal) => {
+      if (child.kill(signal)) await result
+    }
     await expect.poll(() => output.stdout, POLL).toContain('ready at')
     const backend = await openBackend(this.loupe.dataDirectory, 'read')
     const { pid } = JSON.parse(

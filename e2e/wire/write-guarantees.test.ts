@@ -9,7 +9,6 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import type { RunningCluster } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { SeededRandom } from '#broker/base/random'
 import { pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
@@ -309,9 +308,9 @@ function judge(
     expect(isExpired({ ...scenario, ageMs: Date.now() - timestampMs }), 'Kept').toBe(false)
   for (const { key, partition } of written)
     expect(partition, `Placed: ${key}`).toBe(places.find((place) => place.key === key)?.partition)
-  const lastRecords = [...groupBy(records, ({ key, partition }) => `${partition} ${key}`).values()].flatMap(
-    (group) => group.slice(-1),
-  )
+  const lastRecords = [
+    ...Map.groupBy(records, ({ key, partition }) => `${partition} ${key}`).values(),
+  ].flatMap((group) => group.slice(-1))
   const deletedKeys = input.flatMap(({ key, value }) => (value === null ? key : []))
   expect(
     [...new Set(lastRecords.flatMap(({ key, value }) => (value === null ? [] : key)))].sort(),
@@ -392,7 +391,9 @@ it('keeps them in a local copy, an exact copy and a mirror of whole topics', OPT
   const names = Object.keys(formats)
   const host = await loupe.startApp()
   const standby = await startTestCluster({ brokers: 1 })
-  onTestFinished(async () => void (await Promise.all([host.dispose(), standby.stop()])))
+  onTestFinished(async () => {
+    await Promise.all([host.dispose(), standby.stop()])
+  })
   await host.startLocalCluster()
   const settings = {
     name: 'source',

@@ -1,6 +1,5 @@
 /** Reads and restores what a cluster stores beside topics and groups: configs, ACLs, quotas and users. */
 
-import { groupBy } from '#broker/base/group-by'
 import { throwFirstError } from '#broker/client/failures'
 import type { ConfigResource, KafkaClient } from '#broker/client/index'
 import { MIN_ISR_CONFIG } from '#broker/metadata/cluster-configs'
@@ -106,7 +105,7 @@ async function alterByResource(
   operation: 'set' | 'delete',
   configs: ClusterState['configs'],
 ): Promise<void> {
-  for (const group of groupBy(configs, ({ resource }) => JSON.stringify(resource)).values())
+  for (const group of Map.groupBy(configs, ({ resource }) => JSON.stringify(resource)).values())
     if (group[0] !== undefined)
       await admin.alterConfigs(
         group[0].resource,

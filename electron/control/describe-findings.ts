@@ -1,5 +1,3 @@
-import { groupBy } from '#broker/base/group-by'
-
 const MAX_ALIKE_LINES = 3
 const MAX_NOTES = 10
 
@@ -19,7 +17,10 @@ export function describeNotes(notes: readonly string[]): string[] {
 /** A suite with a topic for each test repeats a finding many times. Unless it is serious, that takes one line. */
 export function describeFindings(findings: readonly Fields[]): string[] {
   const newest = new Map(findings.map((each) => [`${each.kind} ${each.client} ${each.subject}`, each]))
-  const sets = groupBy([...newest.values()], ({ kind, severity, client }) => `${kind} ${severity} ${client}`)
+  const sets = Map.groupBy(
+    [...newest.values()],
+    ({ kind, severity, client }) => `${kind} ${severity} ${client}`,
+  )
   return [...sets.values()].flatMap((alike) => {
     const lines = alike.map(({ severity, message, evidence }) => `${severity}: ${message} ${evidence}`)
     if (lines.length <= MAX_ALIKE_LINES || alike[0]?.severity === 'serious') return lines

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import kafkajs from 'kafkajs'
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { RunningCluster } from '#broker/package-types'
@@ -446,7 +446,7 @@ it('undoes any sequence of changes, as kafkajs and the registry see it', async (
     () => cluster.supervisor.act(2, 'stop'),
   ]
   const before = await observe()
-  for (const chosen of [steps, ...fc.sample(fc.subarray(steps), { seed: pickSeed(), numRuns: 4 })]) {
+  for (const chosen of [steps, ...(await fc.sample(fc.subarray(steps), { seed: pickSeed(), numRuns: 4 }))]) {
     for (const step of chosen) await step()
     await cluster.reset()
     expect(await observe()).toEqual(before)

@@ -18,7 +18,7 @@ import { createCommandFixture } from '../testing/command-fixture.ts'
 import { callRegistry, readSubject } from '../testing/generated-subjects.ts'
 import type { App } from '../wiring/create-app.ts'
 
-const { LOUPE_APICURIO: archiveFolder = '', LOUPE_APICURIO_JAVA: java = 'java' } = process.env
+const { LOUPE_APICURIO: archiveFolder = '' } = process.env
 const START_TIMEOUT_MS = scaleTimeout(180_000)
 const SUBJECT_COUNT = 1_012
 const context = { signal: new AbortController().signal }
@@ -73,7 +73,7 @@ describe.each(['2', '3'])(
         '-Xmx1g',
         ...options.map((each) => `-Dquarkus.${each}`),
       ]
-      server = spawn(java, [...args, '-jar', jar], { cwd: folder, stdio: 'ignore' })
+      server = spawn('java', [...args, '-jar', jar], { cwd: folder, stdio: 'ignore' })
       url = `http://127.0.0.1:${port}/apis/ccompat/v7`
       app = await loupe.startApp()
       await app.startLocalCluster()
@@ -88,7 +88,7 @@ describe.each(['2', '3'])(
       connectionId = ConnectionId.parse((await app.services.connections.save(input, context)).id)
       const reach = async () => server.exitCode ?? callRegistry(`${url}/subjects`)
       await vi.waitFor(reach, { timeout: START_TIMEOUT_MS, interval: 500 })
-      expect(server.exitCode, 'Apicurio 3 needs Java 21 or later in LOUPE_APICURIO_JAVA').toBeNull()
+      expect(server.exitCode, 'Apicurio has ended').toBeNull()
     }, START_TIMEOUT_MS)
     afterAll(async () => {
       if (server.kill('SIGKILL')) await once(server, 'exit')

@@ -312,7 +312,9 @@ it('shows no canary in any query or stream', async () => {
     settings,
   }
   const mirror = { connector: readField(await call('mirror.create', spec), 'connector') }
-  onTestFinished(async () => void (await prepare('connections.remove', { connectionId: sourceId })))
+  onTestFinished(async () => {
+    await prepare('connections.remove', { connectionId: sourceId })
+  })
   const inputs: Record<string, object> = {
     'access.hidden': { subjects: ['topics'] },
     'mirror.plan': { spec },
@@ -399,7 +401,9 @@ it('shows no canary in any query or stream', async () => {
 
 it('shows no canary to an assistant, and lets no filter find one', async () => {
   await prepare('settings.update', { isMasking: false })
-  onTestFinished(async () => void (await prepare('settings.update', { isMasking: true })))
+  onTestFinished(async () => {
+    await prepare('settings.update', { isMasking: true })
+  })
   expect(await call('messages.get')).toContain('canary_masked_field')
   const results: Record<string, string> = {}
   const inputs: Record<string, object> = {

@@ -4,7 +4,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { RunningCluster } from '#broker'
-import { deferred } from '#broker/base/deferred'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { contract } from '#contract'
 import type { ClusterChange } from '#contract/changes'
@@ -53,7 +52,7 @@ async function save(fields: object) {
 
 /** Returns a connection whose broker, registry and worker freeze at the first request that `freezesAt` accepts. */
 async function connect(name: string, freezesAt: (api: string, earlierApis: readonly string[]) => boolean) {
-  const [frozen, thawed] = [deferred<void>(), deferred<void>()]
+  const [frozen, thawed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   const apis: string[] = []
   const hold = (api: string) => {
     const isHeld = freezesAt(api, apis)

@@ -472,8 +472,9 @@ describe('Does it survive?', () => {
     const unreadable: Buffer[] = []
     await consumer.subscribe({ topic: 'typed', fromBeginning: true })
     await consumer.run({
-      eachMessage: async ({ message: { value } }) =>
-        void (value && (await registry.decode(value).catch(() => unreadable.push(value)))),
+      eachMessage: async ({ message: { value } }) => {
+        if (value) await registry.decode(value).catch(() => unreadable.push(value))
+      },
     })
     const send = async () =>
       producer.send({ topic: 'typed', messages: [{ value: await registry.encode(id, { n: 7 }) }] })

@@ -1,7 +1,7 @@
 /** Exports records to files, and imports them into another real cluster. */
 import fs from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { partitionForKey } from '#broker'
 import { pickSeed } from '#broker/testing/case-counts'
@@ -50,9 +50,9 @@ describe('files', () => {
     headers: fc.array(fc.record({ key: fc.string({ unit: 'grapheme' }), value: bytes }), { maxLength: 3 }),
     timestampMs: fc.oneof(fc.constant(-1), fc.integer({ min: 0, max: 1_700_000_000_000 })),
   })
-  beforeAll(
-    async () => void (await fill('random', fc.sample(record, { seed: pickSeed(35), numRuns: 1_500 }), 3)),
-  )
+  beforeAll(async () => {
+    await fill('random', await fc.sample(record, { seed: pickSeed(35), numRuns: 1_500 }), 3)
+  })
 
   it.each<Pick<FileTarget, 'format' | 'csvForm'>>([
     { format: 'ndjson', csvForm: 'raw' },

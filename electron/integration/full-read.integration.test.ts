@@ -59,10 +59,9 @@ beforeAll(async () => {
   const fixture = resources.adopt(createCommandFixture(), (each) => each.remove())
   dataDirectory = fixture.dataDirectory
   const app = resources.adopt(await fixture.startApp(), (each) => each.dispose())
-  backend = resources.adopt(
-    await openBackend(dataDirectory, 'read'),
-    async (each) => void (await each.close()),
-  )
+  backend = resources.adopt(await openBackend(dataDirectory, 'read'), async (each) => {
+    await each.close()
+  })
   const added = await runInProcess([
     'connections',
     'add',
@@ -177,7 +176,7 @@ function toScan(topic: string, question: Question): TopicsScan {
 /** Reads as the table does, and presses "Read more" until nothing is left. */
 async function askTable(input: TopicsScan) {
   const records: RecordPreview[] = []
-  for (let next: TopicsScan | null = input; next !== null; )
+  for (let next: TopicsScan | null = input; next !== null;)
     for await (const event of backend.client.messages.scan(next)) {
       if (event.type === 'records') records.push(...event.records)
       else if (event.type === 'done')
@@ -227,7 +226,7 @@ function listReaders(topic: string, question: Question): Record<string, () => Pr
       }
       const records: Place[] = []
       // Large records do not fit on one page.
-      for (let cursor: string | undefined; ; ) {
+      for (let cursor: string | undefined; ;) {
         const page = (await tool.run(tool.input.parse({ ...input, cursor }), {
           backend,
           clusters: new ScratchClusters(),

@@ -59,10 +59,9 @@ beforeAll(async () => {
   client = resources.adopt(new KafkaClient(options), (each) => each.close())
   const fixture = resources.adopt(createCommandFixture(), (each) => each.remove())
   const app = resources.adopt(await fixture.startApp(), (each) => each.dispose())
-  backend = resources.adopt(
-    await openBackend(fixture.dataDirectory, 'save'),
-    async (each) => void (await each.close()),
-  )
+  backend = resources.adopt(await openBackend(fixture.dataDirectory, 'save'), async (each) => {
+    await each.close()
+  })
   const input = ConnectionInput.parse({
     name: 'Large',
     bootstrapServers: cluster.bootstrap,
@@ -142,7 +141,10 @@ it('reads the time of a hit in the other topics of a trace, and still reads ever
         async *read(each, inner) {
           // As on a slow link, this topic does not get far in its order before the hit.
           const isSlow = each.topic === 'payments' && each.likelyFirst?.timesMs === undefined
-          if (isSlow) return void (await new Promise((resolve) => inner.addEventListener('abort', resolve)))
+          if (isSlow) {
+            await new Promise((resolve) => inner.addEventListener('abort', resolve))
+            return
+          }
           for await (const event of backend.client.messages.read(each, { signal: inner })) {
             if (event.type === 'records' && each.topic === 'payments')
               expect(each.likelyFirst?.isBrief).toBe(true)

@@ -36,17 +36,18 @@ let proxy: CountingProxy
 let connectionId: ConnectionId
 
 beforeAll(async () => {
-  const listeners = resources.adopt(await startLoupeListeners(), async (each) => void (await each.stop()))
+  const listeners = resources.adopt(await startLoupeListeners(), async (each) => {
+    await each.stop()
+  })
   owner = resources.adopt(await fillCluster(listeners), (each) => each.close())
   proxy = resources.adopt(await startCountingProxy(listeners.secured, { findsRefusals: true }), (each) =>
     each.close(),
   )
   loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
   app = resources.adopt(await loupe.startApp(), (each) => each.dispose())
-  backend = resources.adopt(
-    await openBackend(loupe.dataDirectory, 'read'),
-    async (each) => void (await each.close()),
-  )
+  backend = resources.adopt(await openBackend(loupe.dataDirectory, 'read'), async (each) => {
+    await each.close()
+  })
   client = backend.client
   await grant(owner, 'dev', TEAM_RULES)
   connectionId = await saveConnection(client, 'Shared', proxy, 'dev')

@@ -56,10 +56,9 @@ beforeAll(async () => {
   resources.defer(holdTime())
   const { dataDirectory, startApp } = resources.adopt(createCommandFixture(), (each) => each.remove())
   resources.adopt(await startApp(), (each) => each.dispose())
-  const backend = resources.adopt(
-    await openBackend(dataDirectory, 'read'),
-    async (each) => void (await each.close()),
-  )
+  const backend = resources.adopt(await openBackend(dataDirectory, 'read'), async (each) => {
+    await each.close()
+  })
   const proxy = resources.adopt(await startCountingProxy(bootstrap, { intercept: holdDisk }), (each) =>
     each.close(),
   )

@@ -88,7 +88,7 @@ async function copy(groupId: string, wholeTopics: string[], choices: MaskingChoi
   const { masking, notes } = (await exactCopy.result({ jobId }, CALL_CONTEXT)).summary
   expect(masking?.unmaskedFields.toSorted()).toEqual(preview.unmaskedFields.toSorted())
   const parts: Buffer[] = []
-  for (let rest = fs.readFileSync(file.path).subarray(FILE_HEADER_BYTES); rest.length > 0; ) {
+  for (let rest = fs.readFileSync(file.path).subarray(FILE_HEADER_BYTES); rest.length > 0;) {
     // With `info`, the result has this shape, which Node's types omit.
     const { buffer, engine } = zlib.inflateRawSync(rest, { info: true }) as unknown as {
       buffer: Buffer

@@ -23,7 +23,9 @@ const questions = Object.entries(QUESTIONS)
 let app: Surfaces
 
 beforeAll(async () => {
-  const listeners = resources.adopt(await startLoupeListeners(), async (each) => void (await each.stop()))
+  const listeners = resources.adopt(await startLoupeListeners(), async (each) => {
+    await each.stop()
+  })
   const owner = resources.adopt(await fillCluster(listeners), (each) => each.close())
   await grant(owner, 'developer', [
     ...TEAM_RULES,

@@ -27,10 +27,9 @@ beforeAll(async () => {
   owner = resources.adopt(new KafkaClient(options), (each) => each.close())
   loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
   resources.adopt(await loupe.startApp(), (each) => each.dispose())
-  client = resources.adopt(
-    await openBackend(loupe.dataDirectory, 'read'),
-    async (each) => void (await each.close()),
-  ).client
+  client = resources.adopt(await openBackend(loupe.dataDirectory, 'read'), async (each) => {
+    await each.close()
+  }).client
   connectionId = await saveConnection(client, 'Far', { bootstrap, addresses: {} })
 })
 

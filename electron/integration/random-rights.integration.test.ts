@@ -61,12 +61,16 @@ function checkLogins(start: () => Promise<Listeners>): void {
       { assistantAccess: { ...assistantAccess, [connectionId]: 'read' } },
       { signal: new AbortController().signal },
     )
-    onTestFinished(async () => void (await backend.client.connections.disconnect({ connectionId })))
+    onTestFinished(async () => {
+      await backend.client.connections.disconnect({ connectionId })
+    })
     return { ...place, connectionId }
   }
 
   beforeAll(async () => {
-    const listeners = resources.adopt(await start(), async (each) => void (await each.stop()))
+    const listeners = resources.adopt(await start(), async (each) => {
+      await each.stop()
+    })
     owner = resources.adopt(await fillCluster(listeners, RECORD_AGE_MS), (each) => each.close())
     proxy = resources.adopt(
       await startCountingProxy(listeners.secured, { findsRefusals: true, intercept: holdDisk }),
@@ -74,10 +78,9 @@ function checkLogins(start: () => Promise<Listeners>): void {
     )
     const loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
     app = resources.adopt(await loupe.startApp(), (each) => each.dispose())
-    backend = resources.adopt(
-      await openBackend(loupe.dataDirectory, 'read'),
-      async (each) => void (await each.close()),
-    )
+    backend = resources.adopt(await openBackend(loupe.dataDirectory, 'read'), async (each) => {
+      await each.close()
+    })
     openProxy = resources.adopt(await startCountingProxy(listeners.open, { intercept: holdDisk }), (each) =>
       each.close(),
     )

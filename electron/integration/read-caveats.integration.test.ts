@@ -33,10 +33,9 @@ beforeAll(async () => {
   const fixture = resources.adopt(createCommandFixture(), (each) => each.remove())
   dataDirectory = fixture.dataDirectory
   const app = resources.adopt(await fixture.startApp(), (each) => each.dispose())
-  backend = resources.adopt(
-    await openBackend(dataDirectory, 'read'),
-    async (each) => void (await each.close()),
-  )
+  backend = resources.adopt(await openBackend(dataDirectory, 'read'), async (each) => {
+    await each.close()
+  })
   await runInProcess(['connections', 'add', 'Shop', '-b', cluster.bootstrap, '--data-dir', dataDirectory])
   const connections = await backend.client.connections.list({})
   connectionId = connections.find(({ name }) => name === 'Shop')?.id ?? expect.fail('no connection')
@@ -98,7 +97,9 @@ async function writeTopic(topic: string, random: SeededRandom) {
     transactionalId: `open-${topic}`,
     transactionTimeoutMs: 900_000,
   })
-  resources.defer(async () => void (await Promise.all([plain, short, open].map((each) => each.close()))))
+  resources.defer(async () => {
+    await Promise.all([plain, short, open].map((each) => each.close()))
+  })
   await Promise.all([short.init(), open.init()])
   const written: { item: string; isVisible: boolean; isCommitted: boolean }[] = []
   const openStep = random.below(8)

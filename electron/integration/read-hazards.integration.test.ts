@@ -72,7 +72,7 @@ interface Answer {
 async function readPages(changes: Partial<ScanInput>): Promise<Answer> {
   const answer = { count: 0, caveats: new Array<Caveat>() }
   let rest: Pick<ScanInput, 'ranges' | 'topicId'> = {}
-  for (let isAtEnd = false; !isAtEnd; ) {
+  for (let isAtEnd = false; !isAtEnd;) {
     const input = { ...DEFAULT_SCAN_INPUT, connectionId, limit: 3, ...changes, ...rest }
     for await (const event of app.client.messages.scan(input)) {
       if (event.type === 'records') answer.count += event.records.length

@@ -207,7 +207,9 @@ describe('dead letters', () => {
     )
     expect((await list('a.dlq')).map(({ cause }) => cause)).toEqual(['Data', 'Serde', 'Npe'])
     await app.services.settings.update({ isMasking: true }, CALL_CONTEXT)
-    onTestFinished(async () => void (await app.services.settings.update({ isMasking: false }, CALL_CONTEXT)))
+    onTestFinished(async () => {
+      await app.services.settings.update({ isMasking: false }, CALL_CONTEXT)
+    })
     const letters = await list('a.dlq')
     expect(letters.map(({ sent }) => sent)).toEqual([null, null, null])
     expect(letters.map(({ message }) => message)).toEqual(['••••', null, null])

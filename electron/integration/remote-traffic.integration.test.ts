@@ -37,10 +37,9 @@ beforeAll(async () => {
   for (let batch = 0; batch < 100; batch += 1) await producer.sendBatch('orders', records)
   const loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
   resources.adopt(await loupe.startApp(), (each) => each.dispose())
-  client = resources.adopt(
-    await openBackend(loupe.dataDirectory, 'read'),
-    async (each) => void (await each.close()),
-  ).client
+  client = resources.adopt(await openBackend(loupe.dataDirectory, 'read'), async (each) => {
+    await each.close()
+  }).client
 })
 
 afterAll(() => resources.disposeAsync())

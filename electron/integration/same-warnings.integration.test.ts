@@ -186,7 +186,9 @@ let surfaces: Surfaces
 let connectionId: ConnectionId
 
 beforeAll(async () => {
-  const listeners = resources.adopt(await startLoupeListeners(), async (each) => void (await each.stop()))
+  const listeners = resources.adopt(await startLoupeListeners(), async (each) => {
+    await each.stop()
+  })
   const owner = resources.adopt(await fillCluster(listeners), (each) => each.close())
   const size = { partitionCount: 1, replicationFactor: 1 }
   await owner.admin.createTopics([

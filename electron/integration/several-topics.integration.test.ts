@@ -203,7 +203,7 @@ it.for(listSeeds(16))('equals plain reads, page by page (seed %i)', async (seed)
 
   const records: RecordPreview[] = []
   const notes = new Set<string>()
-  for (let page = input; ; ) {
+  for (let page = input; ;) {
     const events = await scan(page)
     const [progress, done] = events.slice(-2)
     if (progress?.type !== 'progress' || done?.type !== 'done') return expect.unreachable()

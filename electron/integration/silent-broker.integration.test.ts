@@ -33,7 +33,9 @@ let owner: KafkaClient
 let fixture: CopyFixture
 
 beforeAll(async () => {
-  listeners = resources.adopt(await startLoupeListeners(3), async (each) => void (await each.stop()))
+  listeners = resources.adopt(await startLoupeListeners(3), async (each) => {
+    await each.stop()
+  })
   const options = { bootstrapServers: listeners.open.split(','), clientId: 'owner', runtime: systemRuntime }
   owner = resources.adopt(new KafkaClient(options), (each) => each.close())
   const assignments = [0, 1, 2].map((partition) => ({

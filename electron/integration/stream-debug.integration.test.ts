@@ -240,7 +240,9 @@ describe('a dry run', () => {
       { isMasking: true, maskingRules: { fields: ['pin'], patterns: [] } },
       context,
     )
-    onTestFinished(async () => void (await app.services.settings.update({ isMasking: false }, context)))
+    onTestFinished(async () => {
+      await app.services.settings.update({ isMasking: false }, context)
+    })
     const run = await dryRun(revenue(10))
     const test = await run.test(9, 'related')
     expect(test).toMatchObject({ recordCount: 5, failure: null })

@@ -161,7 +161,9 @@ describe('a token command', REQUIRES_LINUX, () => {
     onTestFinished(() => void resumeLogins())
     const input = paste(OAUTH, { tokenSource: 'command', tokenCommand: 'token' })
     const connectionId = ConnectionId.parse((await connections.service.save(input, CALL)).id)
-    onTestFinished(async () => void (await connections.service.remove({ connectionId }, CALL)))
+    onTestFinished(async () => {
+      await connections.service.remove({ connectionId }, CALL)
+    })
     const program = { command: ['token'], environment: { PATH: command.dataDirectory } }
     const runs = Promise.allSettled([1, 2].map(() => runProgram(program, { maxBytes: 1 })))
     await expect.poll(() => prompts.list(), { timeout: scaleTimeout(15_000) }).toHaveLength(2)

@@ -18,8 +18,7 @@ const PRINT_NETWORK_ERRORS = `
   })`
 
 export type ElectronLookup =
-  | { readonly executable: string }
-  | { readonly executable: null; readonly problem: string }
+  { readonly executable: string } | { readonly executable: null; readonly problem: string }
 
 /** Looks in ELECTRON_OVERRIDE_DIST_PATH, and otherwise in the `electron` package. */
 export function findElectron(): ElectronLookup {

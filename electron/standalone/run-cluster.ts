@@ -22,7 +22,6 @@ import {
   STALL_MESSAGES,
   startServices,
 } from '#broker'
-import { deferred } from '#broker/base/deferred'
 import { NAMED_LIKE_CA } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
@@ -75,7 +74,7 @@ async function main(): Promise<void> {
   let services: ClusterServices | null = null
   let isStopping = false
   let control: OpenTestControl | null = null
-  const whenReady = deferred<OpenTestControl>()
+  const whenReady = Promise.withResolvers<OpenTestControl>()
   const stop = async (exitCode: number) => {
     if (isStopping) return
     isStopping = true

@@ -1,5 +1,5 @@
 /** Random Avro schemas with random payloads. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fieldsOf } from '#broker/base/objects'
 import { writeVarint } from '#broker/wire/record'
 

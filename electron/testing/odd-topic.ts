@@ -6,7 +6,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
 import kafkajs from 'kafkajs'
-import { deferred } from '#broker/base/deferred'
 import type { Random } from '#broker/base/random'
 import { HOUR_MS } from '#broker/base/units'
 
@@ -172,7 +171,7 @@ async function consumeAll({ kafka, topic }: TopicOptions) {
     const logs = (await admin.fetchTopicOffsets(topic)).filter(({ low, high }) => low !== high)
     const lastOffsets = new Map(logs.map(({ partition, high }) => [partition, Number(high) - 1]))
     const records: (Omit<TrueRecord, keyof Receipt> & { id: number })[] = []
-    const { promise: isRead, resolve } = deferred<void>()
+    const { promise: isRead, resolve } = Promise.withResolvers<void>()
     consumer.on(consumer.events.END_BATCH_PROCESS, ({ payload: { partition, lastOffset } }) => {
       if (Number(lastOffset) >= (lastOffsets.get(partition) ?? 0)) lastOffsets.delete(partition)
       if (lastOffsets.size === 0) resolve()

@@ -23,10 +23,9 @@ export async function startSurfaces(resources: AsyncDisposableStack, sampleInter
   const fixture = resources.adopt(createCommandFixture(), (each) => each.remove())
   const { dataDirectory } = fixture
   const app = resources.adopt(await fixture.startApp(undefined, sampleIntervalMs), (each) => each.dispose())
-  const backend = resources.adopt(
-    await openBackend(dataDirectory, 'read'),
-    async (each) => void (await each.close()),
-  )
+  const backend = resources.adopt(await openBackend(dataDirectory, 'read'), async (each) => {
+    await each.close()
+  })
   return {
     dataDirectory,
     client: backend.client,

@@ -129,7 +129,9 @@ async function openStores({ platform, logger, clock, resources, isCommand = fals
   resources.defer(() => database.close())
   const inbox = new ActivityInbox(platform.dataDirectory, logger.child('activity'))
   const activity = new ActivityLog({ database, inbox, isCommand, clock, logger: logger.child('activity') })
-  resources.defer(async () => void (await activity.close()))
+  resources.defer(async () => {
+    await activity.close()
+  })
   return { settings, profiles, secrets, workspace, database, activity }
 }
 

@@ -15,8 +15,7 @@ export interface JsonProblem {
 }
 
 export type JsonResult =
-  | { readonly isOk: true; readonly root: JsonNode }
-  | { readonly isOk: false; readonly problem: JsonProblem }
+  { readonly isOk: true; readonly root: JsonNode } | { readonly isOk: false; readonly problem: JsonProblem }
 
 export type JsonTokenType = 'punctuation' | 'key' | 'string' | 'number' | 'boolean' | 'null'
 

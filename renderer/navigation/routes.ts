@@ -50,13 +50,7 @@ export const pageRoutes = {
 
 /** The tabs on the topic page. These are the values of the `tab` search parameter. */
 export type TopicTab =
-  | 'messages'
-  | 'partitions'
-  | 'configuration'
-  | 'consumers'
-  | 'access'
-  | 'statistics'
-  | 'latest'
+  'messages' | 'partitions' | 'configuration' | 'consumers' | 'access' | 'statistics' | 'latest'
 
 /** The tabs on the subject page of the schema registry. */
 export type SchemaTab = 'versions' | 'evolve' | 'references' | 'usage'

@@ -10,8 +10,7 @@ const EXPORT_EVENT = 'loupe-export-csv'
 
 /** The content of a cell, the unit of its exact value, and its note. */
 export type ShownValue =
-  | (PlainValue & { readonly unit?: string | undefined; readonly note?: string | undefined })
-  | null
+  (PlainValue & { readonly unit?: string | undefined; readonly note?: string | undefined }) | null
 
 export function readShownValue(cell: Element): ShownValue {
   const collect = (node: Node): string => {

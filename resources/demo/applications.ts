@@ -46,7 +46,8 @@ export function openShopProducer(applications: Applications): ShopProducer {
   }
   return {
     send: (record) => (writers[record.topic] ?? storefront).send(record),
-    close: async () =>
-      void (await Promise.all([storefront, fulfilment, payments].map((each) => each.close()))),
+    close: async () => {
+      await Promise.all([storefront, fulfilment, payments].map((each) => each.close()))
+    },
   }
 }

@@ -205,8 +205,7 @@ export const importRules: readonly ImportRule[] = [
   forbid('wire-has-no-io', 'wire/ converts bytes to values, without I/O.', {
     from: /^broker\/wire\//,
     to: /^node:(net|tls|fs|dgram|http|https|worker_threads)(\/|$)/,
-    // zstd-wasm.ts reads its own code from a file.
-    allowedSources: new RegExp(`${TEST_FILE.source}|/zstd-wasm[.]ts$`),
+    allowedSources: TEST_FILE,
   }),
   forbid('serde-has-no-io', 'serde/ converts payloads to text, without I/O. Callers pass in the schemas.', {
     from: /^broker\/serde\//,

@@ -30,11 +30,6 @@ describe('tidy', () => {
     ['a call of setTimeout', { 'broker/log/a.ts': 'setTimeout(f, 1)' }, 'accept a Clock'],
     ['random numbers without a seed', { 'electron/a.ts': 'Math.random()' }, 'accept a Random'],
     ['a thread that is started directly', { 'broker/node/a.ts': 'new Worker(url)' }, 'startWorker()'],
-    [
-      'a function that is not available in Node 20',
-      { 'broker/log/a.ts': 'Promise.withResolvers()' },
-      'deferred()',
-    ],
     ['direct use of Electron IPC', { 'electron/services/a.ts': 'ipcMain.handle("x", f)' }, 'MessagePort'],
     ['a form without a name', { 'renderer/a.ts': '<form onSubmit={f} />' }, 'form-names.ts'],
     ['a dialog without a name', { 'renderer/a.ts': '<Modal opened />' }, 'form-names.ts'],

@@ -56,11 +56,6 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
     suggestion: 'accept a Clock as a parameter and use after() or every()',
   },
   {
-    pattern: /\bPromise\.withResolvers\b/,
-    allowedPaths: /^scripts\/checks\/tidy|^renderer\//,
-    suggestion: 'use deferred() from broker/base, because Node 20 does not have Promise.withResolvers()',
-  },
-  {
     pattern: /\b(notes|warnings|gaps|omissions): z\.array\(z\.string\(\)\)/,
     // These have a list that a file stores, or that a server of another release sends. No file may join them.
     allowedPaths: /^(?!contract\/)|^contract\/(config-files|exact-copy|flow|ksql|mirror|stream-debug)[.]ts$/,

@@ -15,8 +15,7 @@ import {
 
 /** The type of a field or of an array element. */
 export type TypeModel =
-  | { readonly kind: ScalarKind }
-  | { readonly kind: 'struct'; readonly struct: StructModel }
+  { readonly kind: ScalarKind } | { readonly kind: 'struct'; readonly struct: StructModel }
 
 /** One field of a struct. */
 export interface FieldModel {

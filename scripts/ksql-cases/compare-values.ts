@@ -4,13 +4,7 @@ import { toJsonText } from './read-cases.ts'
 
 /** A decoded value. A `number` is a double; `digits` is an integer or a decimal, whose scale counts. */
 export type Actual =
-  | null
-  | boolean
-  | string
-  | number
-  | { readonly digits: string }
-  | Actual[]
-  | Map<string, Actual>
+  null | boolean | string | number | { readonly digits: string } | Actual[] | Map<string, Actual>
 
 const DOUBLE_TOLERANCE = 0.000001
 

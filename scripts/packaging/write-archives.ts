@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import spawn from 'cross-spawn'
+import { spawnSync } from 'cross-spawn'
 import { zipSync } from 'fflate'
 
 import packageJson from '../../package.json' with { type: 'json' }
@@ -43,7 +43,7 @@ export function writeArchives(platform: Platform, target: string): void {
 
 /** Returns false without Maven. */
 export function writeJunitJar(target: string): boolean {
-  if (spawn.sync('mvn', ['--version']).status !== 0) return false
+  if (spawnSync('mvn', ['--version']).status !== 0) return false
   inScratchFolder((scratch) => {
     fs.cpSync(path.join(root, 'kits/jvm'), scratch, { recursive: true })
     const pom = path.join(scratch, 'pom.xml')
@@ -87,7 +87,7 @@ function listWheelFiles(folder: string, { tag }: Platform): Files {
   const files: Files = {
     ...readFiles(path.join(root, 'kits/python/loupe_kafka'), 'loupe_kafka'),
     ...readFiles(folder, 'loupe_kafka/archive'),
-    [`${info}/METADATA`]: `Metadata-Version: 2.1\nName: loupe-kafka\nVersion: ${version}\nSummary: A Kafka cluster for tests\nLicense: Apache-2.0\nRequires-Python: >=3.9\n`,
+    [`${info}/METADATA`]: `Metadata-Version: 2.1\nName: loupe-kafka\nVersion: ${version}\nSummary: A Kafka cluster for tests\nLicense: Apache-2.0\nRequires-Python: >=3.14\n`,
     [`${info}/WHEEL`]: `Wheel-Version: 1.0\nGenerator: loupe\nRoot-Is-Purelib: false\nTag: py3-none-${tag}\n`,
     [`${info}/entry_points.txt`]:
       '[console_scripts]\nloupe = loupe_kafka.runtime:main\n\n[pytest11]\nloupe = loupe_kafka.pytest_plugin\n',
@@ -121,7 +121,7 @@ function writeZip(file: string, files: Files): void {
 
 function run(program: string, args: string[], cwd: string): void {
   if (
-    spawn.sync(program, args, { cwd, stdio: 'inherit', env: { XZ_OPT: '-1 -T0', ...process.env } }).status !==
+    spawnSync(program, args, { cwd, stdio: 'inherit', env: { XZ_OPT: '-1 -T0', ...process.env } }).status !==
     0
   )
     throw new TypeError(`${program} ${args.join(' ')} failed.`)

@@ -13,14 +13,13 @@ const STATIC_CHECKS: Readonly<Record<string, Command>> = {
   format: ['biome', 'check', '.'],
   'lint and types': [...LINT, '.'],
   'types by tsc': ['tsc', '-b'],
-  'built-ins of Node 20': ['tsc', '-p', 'electron/tsconfig.node20.json'],
   'generated files': ['node', 'scripts/generate.ts', '--check'],
   'regular expressions': ['node', 'scripts/checks/check-patterns.ts'],
   'dead code': ['knip', '--cache'],
 }
 
-/** These checks compile what the linter has compiled, and rarely find anything. */
-const SLOW_CHECKS = ['types by tsc', 'built-ins of Node 20']
+/** It compiles what the linter has compiled, and rarely finds anything. */
+const SLOW_CHECKS = ['types by tsc']
 
 /**
  * `usualSeconds` is expected of a file without a kept time. A batch of `batchSeconds` is long beside the start of its

@@ -8,8 +8,7 @@ import path from 'node:path'
 import { chromium } from 'playwright'
 
 export type ToolLookup =
-  | { readonly path: string; readonly reason?: undefined }
-  | { readonly path: null; readonly reason: string }
+  { readonly path: string; readonly reason?: undefined } | { readonly path: null; readonly reason: string }
 
 /** Lets Chromium run as root, and disables its background network requests. */
 export const CHROMIUM_FLAGS = [

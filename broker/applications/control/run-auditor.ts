@@ -2,7 +2,6 @@
 
 import { type Clock, delay } from '../../base/clock.ts'
 import { countOf } from '../../base/count-of.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { describeError } from '../../base/logger.ts'
 import { SECOND_MS } from '../../base/units.ts'
 import { throwFirstError } from '../../client/failures.ts'
@@ -123,7 +122,7 @@ export class RunAuditor {
       return { ...rest, from, to, deadLetters: deadLetters.filter(isOther) }
     }
     // An application that has just started has read, but not yet written.
-    for (const endMs = clock.nowMs() + Math.min(timeoutMs, GRACE_MS); clock.nowMs() < endMs; ) {
+    for (const endMs = clock.nowMs() + Math.min(timeoutMs, GRACE_MS); clock.nowMs() < endMs;) {
       if (findRule().from.length === 0 || application.tallies.list('write').length > 0) break
       await delay(clock, LEARNING_PAUSE_MS, signal)
     }
@@ -181,7 +180,7 @@ export class RunAuditor {
     const damaged = calm.records.filter(
       (record) => record.outcome !== 'twice' && record.offset >= startOf(record),
     )
-    this.#calmProblems = [...groupBy(damaged, ({ outcome }) => outcome)].map(
+    this.#calmProblems = [...Map.groupBy(damaged, ({ outcome }) => outcome)].map(
       ([outcome, { length }]) =>
         `${countOf(length, 'input')} ${OUTCOME_LABELS[outcome]} before the first fault`,
     )

@@ -1,5 +1,4 @@
 /** Finds out whether an application continues in each partition in which it has read or committed before a fault. */
-import { groupBy } from '../../base/group-by.ts'
 import type { KafkaClient } from '../../client/index.ts'
 import { LATEST_TIMESTAMP } from '../../wire/special-timestamps.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
@@ -79,7 +78,7 @@ export async function watchPartitions(application: ApplicationRecord, options: O
 function findCommitInterval(events: readonly ProgressEvent[]): number {
   const commits = events.filter(({ kind }) => kind === 'commit')
   const intervalsMs = [
-    ...groupBy(commits, ({ topic, partition }) => `${partition} ${topic}`).values(),
+    ...Map.groupBy(commits, ({ topic, partition }) => `${partition} ${topic}`).values(),
   ].flatMap((own) => {
     const [before, last] = own.filter(({ offset }, index) => offset !== own[index - 1]?.offset).slice(-2)
     return before === undefined || last === undefined ? [] : last.atMs - before.atMs

@@ -1,5 +1,4 @@
 import { countOf } from '../../base/count-of.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
 import type { Draft, View } from './draft.ts'
 
@@ -73,7 +72,7 @@ function* findJumps({ application, ledger }: View): Iterable<Draft> {
     .listJumps(application, ledger.completeUntilMs)
     // The finding `reset-skipped` names the same records, and their cause.
     .filter(({ topic }) => application.tallies.list('skipped', topic).length === 0)
-  for (const own of groupBy(
+  for (const own of Map.groupBy(
     jumps,
     ({ group, topic, isDeleted }) => `${topic} ${isDeleted} ${group}`,
   ).values()) {

@@ -7,7 +7,6 @@
  */
 
 import { assert } from '../../base/assert.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { IdMeaning } from '../model/application.ts'
 import { ANONYMOUS_LOGIN, isDefaultName } from '../model/client-name.ts'
 import type { Part } from './part.ts'
@@ -60,7 +59,7 @@ export function joinParts(parts: readonly Part[], { assignments, pinnedParts }: 
   joinByLogin(foreign)
   joinPinned(foreign, pinnedParts)
   const withDefaultIds = foreign.filter(({ part }) => isDefaultName(part.identity.name))
-  for (const family of groupBy(withDefaultIds, ({ part }) => part.identity.origin).values())
+  for (const family of Map.groupBy(withDefaultIds, ({ part }) => part.identity.origin).values())
     joinDefaultId(family)
   const strays = placeUnknownLogins(all)
   const applications = listApplications(all)
@@ -109,7 +108,7 @@ function joinPinned(entries: readonly JoinedPart[], pinnedParts: ReadonlySet<str
  */
 function placeUnknownLogins(entries: readonly JoinedPart[]): Set<JoinedPart[]> {
   const strays = new Set<JoinedPart[]>()
-  for (const namesakes of groupBy(entries, ({ part }) => part.identity.name).values()) {
+  for (const namesakes of Map.groupBy(entries, ({ part }) => part.identity.name).values()) {
     const owners = listApplications(namesakes.filter(({ part }) => part.identity.login !== null))
     const owner = owners.length === 1 ? owners[0]?.[0] : undefined
     for (const entry of namesakes)
@@ -153,7 +152,7 @@ function joinByGroups(entries: readonly JoinedPart[]): void {
 
 /** The client id of a connector does not name its worker. So connectors are joined only if their host runs at most one Connect cluster. */
 function joinConnect(entries: readonly JoinedPart[]): void {
-  for (const onHost of groupBy(
+  for (const onHost of Map.groupBy(
     entries,
     ({ part }) => `${part.identity.host} ${part.identity.login}`,
   ).values()) {
@@ -177,7 +176,7 @@ function joinDefaultId(family: readonly JoinedPart[]): void {
   const overlap = ({ part: a }: JoinedPart, { part: b }: JoinedPart) =>
     a.firstAtMs <= b.endAtMs && b.firstAtMs <= a.endAtMs
   // A program that is started again with a new group is still the same.
-  for (const readers of groupBy(members, (member) => JSON.stringify(topicsOf(member).sort())).values())
+  for (const readers of Map.groupBy(members, (member) => JSON.stringify(topicsOf(member).sort())).values())
     if (readers.every((a) => readers.every((b) => a === b || !overlap(a, b))))
       joinBy(readers, () => [['', 'The same topics, in another group']])
   const unnamed = members.filter(({ together }) => together.every(({ meaning }) => meaning.stem === null))

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts'
 import { ANONYMOUS_LOGIN } from '../model/client-name.ts'
 import type { JoinedPart } from './join-parts.ts'
 
@@ -26,7 +25,7 @@ export function nameApplications(applications: readonly JoinedPart[][]): Map<str
   // The user's names come first, so that no other application takes one, such as `rdkafka (billing)`.
   const isAssigned = ({ main }: (typeof drafts)[number]) => main.some(({ assignedTo }) => assignedTo)
   drafts.sort((a, b) => Number(isAssigned(b)) - Number(isAssigned(a)))
-  for (const namesakes of groupBy(drafts, ({ base }) => base).values())
+  for (const namesakes of Map.groupBy(drafts, ({ base }) => base).values())
     for (const draft of namesakes) {
       const words: string[] = []
       let rivals = namesakes

@@ -1,7 +1,6 @@
 /** The words for an audit, which the app, the command and the test kits share. */
 
 import { countOf } from '../../base/count-of.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { AuditedPartition, AuditOutcome, AuditReport, AuditRule, OffsetPart } from './audit.ts'
 import type { SurvivalRun } from './fault.ts'
 
@@ -37,7 +36,7 @@ export function countPart(partitions: readonly AuditedPartition[], part: OffsetP
 
 /** Returns one sentence for each topic, such as `orders has 10 offsets: 1 once, 9 left out by the condition.` */
 export function describeOffsets(partitions: readonly AuditedPartition[]): string[] {
-  return [...groupBy(partitions, ({ topic }) => topic)].map(([topic, own]) => {
+  return [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, own]) => {
     const total = own.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0)
     // The cast is safe, because the labels have a key for each part.
     const parts = listParts(own, Object.keys(PART_LABELS) as OffsetPart[])

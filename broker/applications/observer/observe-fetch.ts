@@ -86,7 +86,7 @@ function noteReset(
 
 /** Extends `range` over the complete batches. Transactions are followed only for an `uncommittedReader`. */
 function walkBatches(bytes: Buffer, range: ReadRange, uncommittedReader: Exchange | null): void {
-  for (let position = 0; position + BATCH_HEADER_BYTES <= bytes.length; ) {
+  for (let position = 0; position + BATCH_HEADER_BYTES <= bytes.length;) {
     const sizeBytes = BATCH_LOG_OVERHEAD_BYTES + bytes.readInt32BE(position + FIELD.batchLength)
     if (sizeBytes < BATCH_HEADER_BYTES || position + sizeBytes > bytes.length) return
     const attributes = bytes.readInt16BE(position + FIELD.attributes)
@@ -113,7 +113,7 @@ function countAborted(
   const filter = new AbortedTransactionFilter(transactions)
   let count = 0
   try {
-    for (let position = 0, nextOffset = offset; nextOffset < endOffset; ) {
+    for (let position = 0, nextOffset = offset; nextOffset < endOffset;) {
       const header = readBatchHeader(bytes, position)
       nextOffset = header.lastOffset + 1
       if (filter.isAborted(bytes, header)) count += Math.min(header.recordCount, nextOffset - offset)

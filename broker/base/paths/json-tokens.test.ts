@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { pickSeed } from '../../testing/case-counts.ts'
 import { jsonStringsOr } from './json-tokens.ts'
 import { findLabelledValues } from './text-labels.ts'
 
-it('finds the strings and numbers from which a JSON text was made', () => {
+it('finds the strings and numbers from which a JSON text was made', async () => {
   const text = fc.string({ unit: fc.constantFrom('\\', '"', '1', ' ', '\n') })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(text, fc.nat()), { minLength: 1 }), (values) => {
       expect(JSON.stringify(values).match(jsonStringsOr(/\d+/))).toEqual(
         values.map((value) => JSON.stringify(value)),

@@ -113,7 +113,7 @@ interface Word {
 function findAssignedValues(text: string, isLabel: IsLabel): TextRange[] {
   const ranges: TextRange[] = []
   let previous: Word | null = null
-  for (let match = matchAt(WORD, text, 0); match !== null; ) {
+  for (let match = matchAt(WORD, text, 0); match !== null;) {
     const word = readWord(text, match)
     let position = match.index + match[0].length
     const isName = isAssigned(text, word) && (previous === null || !isValueOf(text, word, previous))

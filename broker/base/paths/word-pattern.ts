@@ -2,7 +2,6 @@
  * Matches a name by its words, in any case style: `x-api-key`, `xApiKey` and `X_API_KEY` have the same words. In a pattern, `~`
  * stands for any whole words, `*` for any text, and `(a|b)` for one of its alternatives. A number at the end of a name is optional.
  */
-import { groupBy } from '../group-by.ts'
 
 /** The lower-case letters and digits of a name, and the positions in them at which a word starts or ends. */
 export interface Words {
@@ -72,7 +71,7 @@ function compilePart(source: string): Part {
       return index < 0 ? [] : bounds.slice(index)
     }
   const alternatives = listAlternatives(source)
-  const byFirstLetter = groupBy(alternatives, (each) => each.charAt(0))
+  const byFirstLetter = Map.groupBy(alternatives, (each) => each.charAt(0))
   return ({ letters }, starts) => {
     const ends = new Set(byFirstLetter.has('') ? starts : [])
     for (const start of starts)

@@ -67,7 +67,7 @@ export function assignStickily(
       partition,
     )
   // Each move lowers the sum of the squared counts, so the loop ends.
-  for (let hasMoved = true; hasMoved; ) hasMoved = moveOnePartition(shares)
+  for (let hasMoved = true; hasMoved;) hasMoved = moveOnePartition(shares)
   return new Map(
     shares.map(({ member, partitionsByTopic }) => [
       member.memberId,

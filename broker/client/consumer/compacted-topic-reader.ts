@@ -3,7 +3,6 @@
  * tombstones. After `catchUp`, the state contains every record that was committed before the call.
  */
 import { delay } from '../../base/clock.ts'
-import { deferred } from '../../base/deferred.ts'
 import { describeError } from '../../base/logger.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { LATEST_TIMESTAMP } from '../../wire/special-timestamps.ts'
@@ -113,7 +112,7 @@ export class CompactedTopicReader {
   async #waitFor(endOffsets: readonly PartitionOffset[], scope: CallScope): Promise<void> {
     scope.signal.throwIfAborted()
     this.#assignPartitions(endOffsets.reduce((count, { partition }) => Math.max(count, partition + 1), 0))
-    const { promise, resolve, reject } = deferred<void>()
+    const { promise, resolve, reject } = Promise.withResolvers<void>()
     const waiter = { endOffsets, resolve, reject }
     this.#waiters.add(waiter)
     this.#resolveWaiters()

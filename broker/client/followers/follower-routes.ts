@@ -3,7 +3,6 @@
  * answers. With its default configs, a Kafka follower serves a consumer's Fetch from version 11 (KIP-392).
  */
 import { BoundedCache } from '../../base/bounded-cache.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClusterMetadata, KafkaClientOptions, TopicPartition } from '../client-types.ts'
 import type { BrokerMonitor } from '../health/broker-monitor.ts'
@@ -65,7 +64,7 @@ export class FollowerRoutes {
       .sort((a, b) => Number(a.rack === leaderRack) - Number(b.rack === leaderRack))
       .map(({ brokerId }) => brokerId)
     const refusedSinceMs = runtime.clock.monotonicMs() - REFUSAL_MS
-    return groupBy(items, ({ topic, partition }) => {
+    return Map.groupBy(items, ({ topic, partition }) => {
       const inSyncIds = topics.get(topic)?.partitions[partition]?.inSyncReplicas ?? []
       const isUsable = (id: number) =>
         inSyncIds.includes(id) && (this.#refusedAtMs.get(`${id}/${topic}`) ?? -Infinity) < refusedSinceMs

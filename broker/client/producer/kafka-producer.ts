@@ -5,7 +5,6 @@
  */
 
 import { assert } from '../../base/assert.ts'
-import { type Deferred, deferred } from '../../base/deferred.ts'
 import { MIB } from '../../base/units.ts'
 import { COMPRESSION_NAMES } from '../../wire/compression/codec.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -52,7 +51,7 @@ const DEFAULT_DELIVERY_TIMEOUT_MS = 120_000
 interface FlushGroup {
   unfinishedCount: number
   isSealed: boolean
-  readonly whenDone: Deferred<void>
+  readonly whenDone: PromiseWithResolvers<void>
 }
 
 /** The records of one `send` or `sendBatch` call. */
@@ -92,7 +91,7 @@ export class KafkaProducer implements Producer {
   readonly #unfinishedCalls = new Set<PendingCall>()
   #bufferedBytes = 0
   /** Shared by the `waitForBufferSpace` calls. Null if there are none. */
-  #whenBufferHasSpace: Deferred<void> | null = null
+  #whenBufferHasSpace: PromiseWithResolvers<void> | null = null
   #currentFlushGroup = newFlushGroup()
   /** Resolves when all earlier `flush` calls have completed. */
   #flushPromise: Promise<unknown> = Promise.resolve()
@@ -191,7 +190,7 @@ export class KafkaProducer implements Producer {
     if (this.hasBufferSpace()) return
     const scope = this.#core.scope(options, DEFAULT_SEND_TIMEOUT_MS)
     while (!this.hasBufferSpace()) {
-      this.#whenBufferHasSpace ??= deferred()
+      this.#whenBufferHasSpace ??= Promise.withResolvers()
       await scope.race(this.#whenBufferHasSpace.promise, 'Waiting for buffer space')
     }
   }
@@ -378,5 +377,5 @@ export class KafkaProducer implements Producer {
 }
 
 function newFlushGroup(): FlushGroup {
-  return { unfinishedCount: 0, isSealed: false, whenDone: deferred() }
+  return { unfinishedCount: 0, isSealed: false, whenDone: Promise.withResolvers() }
 }

@@ -74,7 +74,7 @@ const MAX_CAUSES = 8
 /** Formats an error like a Java stack trace, with one `Caused by:` per cause, because tools look for that. */
 export function formatTrace(error: unknown): string {
   const parts: string[] = []
-  for (let cause = error; cause !== undefined && parts.length < MAX_CAUSES; ) {
+  for (let cause = error; cause !== undefined && parts.length < MAX_CAUSES;) {
     const isError = cause instanceof Error
     const frames =
       (cause instanceof Error ? cause.stack?.replace(cause.message, '') : '')?.match(/^ +at .*/gm) ?? []

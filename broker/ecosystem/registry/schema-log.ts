@@ -8,7 +8,6 @@
 import pLimit from 'p-limit'
 import { backoffMs } from '../../base/backoff.ts'
 import { delay } from '../../base/clock.ts'
-import { deferred } from '../../base/deferred.ts'
 import type { Logger } from '../../base/logger.ts'
 import { MIB } from '../../base/units.ts'
 import { type CompactedTopicReader, KafkaClient, type KafkaClientOptions } from '../../client/index.ts'
@@ -121,7 +120,7 @@ export class SchemaLog {
       readonly changes: readonly RegistryChange[]
     },
   ): Promise<Result> {
-    const { promise, resolve, reject } = deferred<Result>()
+    const { promise, resolve, reject } = Promise.withResolvers<Result>()
     const compute = () => {
       const { result, changes } = computeChanges(this.state)
       return { changes, finish: () => resolve(result) }

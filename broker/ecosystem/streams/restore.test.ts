@@ -108,7 +108,7 @@ it.each(listSeeds(10))(
     const random = new SeededRandom(seed)
     for (const { kind, operators, records } of generateCases(random, 1)) {
       const [steady, restarted] = [new Application(operators), new Application(operators)]
-      for (const rest = [...records]; rest.length > 0; ) {
+      for (const rest = [...records]; rest.length > 0;) {
         const batch = rest.splice(0, 1 + random.below(4))
         for (const application of [steady, restarted]) application.commit(batch)
         if (random.below(3) === 0)

@@ -11,8 +11,10 @@ import type { Job, JobMessage, Note } from '../connect/tasks/task-messages.ts'
 
 const stop = new AbortController()
 const notes = new Map<string, string>()
-const send = (message: JobMessage) =>
-  void (parentPort === null ? process.send?.(message) : parentPort.postMessage(message))
+const send = (message: JobMessage) => {
+  if (parentPort === null) process.send?.(message)
+  else parentPort.postMessage(message)
+}
 
 function handleMessage(
   message: 'stop' | { readonly note: Note } | { readonly job: Job; readonly access: InternalAccess },

@@ -1,5 +1,4 @@
 /** A JoinGroup or SyncGroup response that is delayed while the coordinator waits for other members of the group. */
-import { deferred } from '../../base/deferred.ts'
 
 /**
  * A response that the coordinator completes later. If the client disconnects first, the promise resolves with
@@ -22,7 +21,7 @@ export class PendingResponse<Response> {
     readonly responseIfDisconnected: Response
     readonly onDisconnected: () => void
   }) {
-    const { promise, resolve } = deferred<Response>()
+    const { promise, resolve } = Promise.withResolvers<Response>()
     this.promise = promise
     this.#resolve = resolve
     this.#connectionClosed = options.connectionClosed

@@ -69,8 +69,7 @@ describe('static members', () => {
     const first = fixture.join({ groupInstanceId: 'till-1' })
     const second = fixture.join({ groupInstanceId: 'till-2' })
     await fixture.advance(10_000)
-    const pendingSync = fixture.sync({ memberId: first.value?.memberId ?? '', generationId: 1 })
-    void pendingSync
+    fixture.sync({ memberId: first.value?.memberId ?? '', generationId: 1 })
     fixture.join({ groupInstanceId: 'till-2' })
     await fixture.settle()
     expect(fixture.state()).toBe('PreparingRebalance')

@@ -230,9 +230,8 @@ describe('a consumer group, when classic members join', () => {
   it('becomes a classic group when the session of the last consumer protocol member expires', async () => {
     const { fixture, classicMemberId } = await createMixedGroup()
     for (let elapsedSeconds = 0; elapsedSeconds < 50; elapsedSeconds += 5) {
-      const response = fixture.sync({ memberId: classicMemberId, generationId: 3 })
+      fixture.sync({ memberId: classicMemberId, generationId: 3 })
       await fixture.settle()
-      void response
       await fixture.advance(5_000)
     }
     expect(getGroupType(fixture)).toBe('classic')

@@ -123,7 +123,7 @@ function sizeRepartitionTopics(subtopologies: readonly Subtopology[], counts: Ma
   for (const { name, partitions } of topics) if (partitions > 0) counts.set(name, partitions)
   const fixedTopics = new Set(counts.keys())
   // Each round carries a count at least one subtopology further.
-  for (let hasGrown = true; hasGrown; ) {
+  for (let hasGrown = true; hasGrown;) {
     hasGrown = false
     for (const part of subtopologies) {
       const taskCount = taskCountOf(part, counts)

@@ -131,7 +131,7 @@ export class CopyFileWriter {
 
   /** On a disk that fills, a write is first short and then fails. */
   async #write(bytes: Buffer, position: number): Promise<void> {
-    for (let done = 0; done < bytes.length; )
+    for (let done = 0; done < bytes.length;)
       done += (await this.#file.write(bytes, done, bytes.length - done, position + done)).bytesWritten
   }
 }

@@ -1,7 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { BufferPool } from '../../base/buffer-pool.ts'
-import { deferred } from '../../base/deferred.ts'
 import type { NetworkConnection } from '../../base/network.ts'
 import { MIB } from '../../base/units.ts'
 import { REQUIRES_SOCKET_DESCRIPTORS } from '../../testing/requirements.ts'
@@ -19,7 +18,7 @@ const waitUntil = (condition: () => boolean) => expect.poll(condition).toBe(true
 
 /** Opens a TCP connection and returns both ends. The client is paused, so it reads nothing until `resume` is called. */
 async function openConnectionPair() {
-  const acceptedConnection = deferred<NetworkConnection>()
+  const acceptedConnection = Promise.withResolvers<NetworkConnection>()
   const listener = await tcpNetwork.listen({
     host: '127.0.0.1',
     port: 0,
@@ -201,7 +200,7 @@ describe('TCP connection: reuse of read buffers', () => {
   })
 
   it('receives every frame and the close event, even if reading is paused after each chunk', async () => {
-    const acceptedConnection = deferred<NetworkConnection>()
+    const acceptedConnection = Promise.withResolvers<NetworkConnection>()
     const listener = await tcpNetwork.listen({
       host: '127.0.0.1',
       port: 0,

@@ -1,18 +1,13 @@
 /** Reads the certificate authorities that this machine trusts. Only a connection with TLS asks for them. */
-import { execFile } from 'node:child_process'
 import { X509Certificate } from 'node:crypto'
 import fs from 'node:fs/promises'
-import os from 'node:os'
 import path from 'node:path'
 import tls from 'node:tls'
-import { promisify } from 'node:util'
 import { describeError } from '../../base/logger.ts'
-import { MIB, SECOND_MS } from '../../base/units.ts'
+import { MIB } from '../../base/units.ts'
 
 const MAX_STORE_BYTES = 16 * MIB
 const MAX_FOLDER_FILES = 2_000
-const MAX_KEYCHAIN_ROOTS = 100
-const PROGRAM_TIMEOUT_MS = 10 * SECOND_MS
 
 /** Where Debian, Red Hat, SUSE and Alpine collect the trusted certificates. */
 const LINUX_BUNDLES = [
@@ -21,10 +16,6 @@ const LINUX_BUNDLES = [
   '/etc/ssl/ca-bundle.pem',
   '/etc/ssl/cert.pem',
 ]
-
-/** The user's view of the root store includes the roots of the machine and of group policies. */
-const WINDOWS_SCRIPT =
-  "Get-ChildItem Cert:\\CurrentUser\\Root | ForEach-Object { '-----BEGIN CERTIFICATE-----'; [Convert]::ToBase64String($_.RawData, 1); '-----END CERTIFICATE-----' }"
 
 /** The authorities of a machine, in PEM format. */
 export interface SystemCertificates {
@@ -46,12 +37,12 @@ export async function readSystemCertificates(environment: NodeJS.ProcessEnv): Pr
   // As in OpenSSL, SSL_CERT_FILE replaces the bundle of Linux.
   const readsStore = !file || process.platform !== 'linux'
   const machineTexts = await Promise.all([
-    ...(readsStore ? [read('the certificates of the system', readStore(environment))] : []),
+    ...(readsStore ? [read('the certificates of the system', readStore())] : []),
     ...(file ? [read('SSL_CERT_FILE', readPemFile(file))] : []),
     ...folderList.map((folder) => read('SSL_CERT_DIR', readPemFolder(folder))),
     ...(extraFile ? [read('NODE_EXTRA_CA_CERTS', readPemFile(extraFile))] : []),
   ])
-  // `default` also follows Node's own flags, such as --use-system-ca.
+  // `default` also follows Node's own flags, such as --use-system-ca. The Electron of the tests lacks the function.
   const texts = [...(tls.getCACertificates?.('default') ?? tls.rootCertificates), ...machineTexts]
   const byContent = new Map(texts.flatMap(splitPem).map((pem) => [pem.replaceAll(/\s/g, ''), pem]))
   return { certificates: [...byContent.values()], problems }
@@ -72,7 +63,7 @@ function splitPem(text: string): string[] {
   return text.match(/-----BEGIN ((?:TRUSTED |X509 )?CERTIFICATE)-----[^-]+-----END \1-----/g) ?? []
 }
 
-async function readStore(environment: NodeJS.ProcessEnv): Promise<string> {
+async function readStore(): Promise<string> {
   const { platform } = process
   if (platform !== 'darwin' && platform !== 'win32') {
     // Each distribution has only one of these files.
@@ -80,48 +71,7 @@ async function readStore(environment: NodeJS.ProcessEnv): Promise<string> {
       if (await fs.stat(bundle).catch(() => null)) return readPemFile(bundle)
     return ''
   }
-  // Node.js has this function since 22.15.
-  if (tls.getCACertificates !== undefined) return tls.getCACertificates('system').join('\n')
-  if (platform === 'darwin') return readKeychains()
-  const folder = path.join(
-    environment['SystemRoot'] ?? 'C:\\Windows',
-    'System32',
-    'WindowsPowerShell',
-    'v1.0',
-  )
-  return run(path.join(folder, 'powershell.exe'), [
-    '-NoProfile',
-    '-NonInteractive',
-    '-Command',
-    WINDOWS_SCRIPT,
-  ])
-}
-
-/** A keychain also contains certificates that nobody trusts, so macOS has to confirm each one. */
-async function readKeychains(): Promise<string> {
-  const roots = splitPem(await run('/usr/bin/security', ['find-certificate', '-a', '-p'])).filter(
-    isRootCertificate,
-  )
-  const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'loupe-'))
-  const file = path.join(folder, 'root.pem')
-  const trustedRoots: string[] = []
-  try {
-    for (const root of roots.slice(0, MAX_KEYCHAIN_ROOTS)) {
-      await fs.writeFile(file, root)
-      await run('/usr/bin/security', ['verify-cert', '-c', file, '-p', 'ssl', '-l', '-L']).then(
-        () => trustedRoots.push(root),
-        () => {}, // not trusted
-      )
-    }
-  } finally {
-    await fs.rm(folder, { recursive: true, force: true })
-  }
-  return trustedRoots.join('\n')
-}
-
-async function run(program: string, args: readonly string[]): Promise<string> {
-  const options = { timeout: PROGRAM_TIMEOUT_MS, maxBuffer: MAX_STORE_BYTES, windowsHide: true }
-  return (await promisify(execFile)(program, args, options)).stdout
+  return tls.getCACertificates('system').join('\n')
 }
 
 async function readPemFile(file: string): Promise<string> {

@@ -96,7 +96,7 @@ function isCheckOff(): boolean {
   return process.env['NODE_TLS_REJECT_UNAUTHORIZED'] === '0'
 }
 
-/** In Node 20, each call of `getPeerX509Certificate` removes a certificate from the chain. */
+/** In the Electron of the tests, each call of `getPeerX509Certificate` removes a certificate from the chain. */
 function readCertificate(socket: tls.TLSSocket): X509Certificate | undefined {
   const { raw }: Partial<tls.PeerCertificate> = socket.getPeerCertificate()
   return raw && new X509Certificate(raw)

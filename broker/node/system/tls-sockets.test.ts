@@ -1,5 +1,4 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { deferred } from '../../base/deferred.ts'
 import { silentLogger } from '../../base/logger.ts'
 import type { TlsIdentity } from '../../base/network.ts'
 import { HttpClient } from '../../http/http-client.ts'
@@ -19,7 +18,7 @@ const otherChain = createCertificateChain(Date.now())
 
 /** Connects with mutual TLS. Returns the client's name as the server sees it, or the error of either side. */
 async function connect(serverIdentity: TlsIdentity, clientIdentity: TlsIdentity): Promise<string | null> {
-  const outcome = deferred<string | null>()
+  const outcome = Promise.withResolvers<string | null>()
   const listener = await tcpNetwork.listen({
     host: '127.0.0.1',
     port: 0,

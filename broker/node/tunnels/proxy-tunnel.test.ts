@@ -23,7 +23,7 @@ const socksProxy = net.createServer((client) => {
       client.pipe(target).pipe(client)
     },
   ]
-  client.on('data', (message) => handshakeSteps.shift()?.(message))
+  client.on('data', (message: Buffer) => handshakeSteps.shift()?.(message))
   client.on('error', () => {}) // ignore the errors that occur when a test destroys its connection
 })
 

@@ -61,6 +61,7 @@ export function openSshTunnel(
       if (!CONNECTED_LOG_PATTERN.test(log)) return
       clearTimeout(timer)
       ssh.stderr.removeAllListeners('data').resume()
+      // @ts-expect-error Node accepts a pair of its own streams, but its types list only web streams.
       const stream = Duplex.from({ readable: ssh.stdout, writable: ssh.stdin })
       stream.on('error', () => {}) // `destroy` also emits an error; the owner of the stream handles 'close'
       resolve(stream.on('end', () => stream.destroy()).on('close', () => ssh.kill()))

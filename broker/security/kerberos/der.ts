@@ -15,7 +15,7 @@ const MAX_ELEMENTS = 32
 /** Returns the consecutive elements in `bytes`. */
 export function readElements(bytes: Buffer): { readonly tag: number; readonly content: Buffer }[] {
   const elements = []
-  for (let position = 0; position < bytes.length; ) {
+  for (let position = 0; position < bytes.length;) {
     const first = bytes.readUInt8(position + 1)
     const lengthBytes = first < 0x80 ? 0 : first - 0x80
     const start = position + 2 + lengthBytes

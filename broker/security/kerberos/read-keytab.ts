@@ -13,7 +13,7 @@ export function readKeytab(file: Buffer): ServiceKey[] {
   const keys: ServiceKey[] = []
   try {
     if (file.readUInt16BE() !== FORMAT) return []
-    for (let position = 2; position < file.length; ) {
+    for (let position = 2; position < file.length;) {
       const sizeBytes = file.readInt32BE(position) // negative for a deleted entry
       if (sizeBytes === 0) break
       if (sizeBytes > 0) keys.push(...readEntry(file.subarray(position + 4, position + 4 + sizeBytes)))

@@ -1,5 +1,5 @@
 import avsc from 'avsc'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { pickSeed } from '../../testing/case-counts.ts'
 import { FieldSelection } from '../field-selection.ts'
@@ -66,7 +66,7 @@ describe('a value is unchanged after decoding and encoding', () => {
     expect(codec.encode(text).toString('hex')).toBe(hex.replaceAll(' ', ''))
   })
 
-  it('all 64-bit timestamps', () => {
+  it('all 64-bit timestamps', async () => {
     for (const logicalType of [
       'timestamp-millis',
       'timestamp-micros',
@@ -75,7 +75,7 @@ describe('a value is unchanged after decoding and encoding', () => {
     ]) {
       const codec = codecFor({ type: 'long', logicalType })
       const plainLongCodec = codecFor('long')
-      fc.assert(
+      await fc.assert(
         fc.property(fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), (value) => {
           const bytes = plainLongCodec.encode(String(value))
           expect(codec.encode(codec.decode(bytes))).toEqual(bytes)
@@ -119,8 +119,8 @@ describe('the independent Avro library `avsc`', () => {
     }),
   }))
 
-  it('writes bytes that the codec decodes and re-encodes unchanged', () => {
-    fc.assert(
+  it('writes bytes that the codec decodes and re-encodes unchanged', async () => {
+    await fc.assert(
       fc.property(node, (value) => {
         const bytes = type.toBuffer(value)
         const text = codec.decode(bytes)
@@ -152,8 +152,8 @@ describe('invalid payloads', () => {
     expect(() => codec.decode(bytes)).toThrow(message)
   })
 
-  it('throws only `PayloadError` for random bytes', () => {
-    fc.assert(
+  it('throws only `PayloadError` for random bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
           codec.decode(Buffer.from(bytes))

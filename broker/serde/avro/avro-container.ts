@@ -95,7 +95,7 @@ export function unpackContainer(payload: Buffer): Container {
     const cursor = new AvroCursor(payload, header.start, payload.length)
     const parts: Buffer[] = []
     const blocks = []
-    for (let end = 0; cursor.position < cursor.limit; ) {
+    for (let end = 0; cursor.position < cursor.limit;) {
       const count = Number(cursor.readLong())
       const block = payload.subarray(cursor.skipLengthPrefixed(), cursor.position)
       if (count < 0 || !header.sync.equals(payload.subarray(cursor.skip(SYNC_BYTES), cursor.position)))

@@ -71,7 +71,7 @@ export function chooseAvroType(files: readonly ReferencedSchema[], name: string 
 function parseFiles(files: readonly ReferencedSchema[]) {
   const fileTypes: [string, AvroType][] = []
   let namedTypes: NamedTypes = new Map()
-  for (let pendingFiles = files; pendingFiles.length > 0; ) {
+  for (let pendingFiles = files; pendingFiles.length > 0;) {
     const problems: string[] = []
     const failedFiles = pendingFiles.filter(({ name, text }) => {
       const types = new Map(namedTypes)

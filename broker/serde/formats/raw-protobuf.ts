@@ -59,7 +59,7 @@ function decodeMessage(bytes: Buffer, depth: number): string | null {
     return `{"${fixed.name}":${integer}${Number.isFinite(float) ? `,"${fixed.floatName}":${float}` : ''}}`
   }
   const fields = new Map<number, string[]>()
-  for (let lastNumber = 0; position < bytes.length; ) {
+  for (let lastNumber = 0; position < bytes.length;) {
     const tag = readVarint() ?? 0n
     const number = Number(tag >> 3n)
     const isInterleaved = number !== lastNumber && fields.has(number)

@@ -90,7 +90,7 @@ function listValues(
   const count =
     node.kind === 'object' ? 2 * node.entries.length : node.kind === 'array' ? node.items.length : 0
   const values: StoredValue[] = []
-  for (let position = 0; values.length < count; ) {
+  for (let position = 0; values.length < count;) {
     const { text, sizeBytes } = format.read(bytes.subarray(position))
     values.push({ text, bytes: bytes.subarray(position, (position += sizeBytes)) })
   }

@@ -3,7 +3,6 @@
  * from it: `encode` takes XML, and `rewriteXml` carries changes of the JSON into the original.
  */
 import { isUtf8 } from 'node:buffer'
-import { groupBy } from '../../base/group-by.ts'
 import { MIB } from '../../base/units.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
@@ -69,7 +68,7 @@ export function rewriteXml(bytes: Buffer, json: string): Buffer {
   const isUnicode = findDeclaredSet(text).startsWith('utf')
   const edits: { readonly start: number; readonly end: number; readonly text: string }[] = []
   const visitAll = (fields: readonly XmlField[], node: JsonNode) => {
-    const groups = groupBy(fields, ({ name }) => name)
+    const groups = Map.groupBy(fields, ({ name }) => name)
     if (node.kind !== 'object' || node.entries.some(({ key }) => !groups.has(key))) return refuseChange()
     const values = new Map(node.entries.map(({ key, value }) => [key, value]))
     for (const [name, group] of groups) {
@@ -127,7 +126,7 @@ function findDeclaredSet(text: string): string {
 /** Every text is a string, so `007` and `1.10` stay as they are. Fields with one name form a list. */
 function toJson(content: XmlField['content']): string {
   if (!Array.isArray(content)) return JSON.stringify(content)
-  const entries = [...groupBy(content, ({ name }) => name)].map(([name, group]) => {
+  const entries = [...Map.groupBy(content, ({ name }) => name)].map(([name, group]) => {
     const items = group.map((field) => toJson(field.content)).join()
     return `${JSON.stringify(name)}:${group.length === 1 ? items : `[${items}]`}`
   })

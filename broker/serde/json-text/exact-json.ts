@@ -8,13 +8,7 @@ import { type JsonNode, parseJsonNode } from './json-node.ts'
 
 /** A value from `parseExactJson`. */
 export type JsonValue =
-  | string
-  | number
-  | bigint
-  | boolean
-  | null
-  | readonly JsonValue[]
-  | { readonly [key: string]: JsonValue }
+  string | number | bigint | boolean | null | readonly JsonValue[] | { readonly [key: string]: JsonValue }
 
 /** An object from `parseExactJson`. */
 export type JsonObject = { readonly [key: string]: JsonValue }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { listSeeds } from '../../testing/case-counts.ts'
 import { JsonSplitter } from './json-splitter.ts'
@@ -11,7 +11,7 @@ const cases = fc.record({
   pieceLength: fc.integer({ min: 1, max: 50 }),
 })
 
-it.each(listSeeds(2))('finds the same values wherever the pieces end, with seed %i', (seed) => {
+it.each(listSeeds(2))('finds the same values wherever the pieces end, with seed %i', async (seed) => {
   const property = fc.property(cases, ({ objects, mode, indent, pieceLength }) => {
     const texts = objects.map((object) =>
       indent === null ? JSON.stringify(object) : JSON.stringify(object, null, '\t').replaceAll('\t', indent),
@@ -24,5 +24,5 @@ it.each(listSeeds(2))('finds the same values wherever the pieces end, with seed 
     expect(values.map((value) => value.text)).toEqual(texts)
     expect([splitter.pending, splitter.isInArray]).toEqual([null, false])
   })
-  fc.assert(property, { seed })
+  await fc.assert(property, { seed })
 })

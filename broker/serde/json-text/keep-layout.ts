@@ -4,7 +4,6 @@
  * and values are always those of the edited text. The UI bundles this file.
  */
 
-import { groupBy } from '../../base/group-by.ts'
 import { PayloadError } from '../payload-error.ts'
 import { type JsonNode, parseJsonNode } from './json-node.ts'
 
@@ -203,7 +202,7 @@ function pairMembers(olds: readonly Member[], news: readonly Member[], isObject:
   for (let tail = 1; tail <= shorter - head && oldIds.at(-tail) === newIds.at(-tail); tail++)
     pair(news.length - tail, olds.length - tail)
   const pairEqual = (oldKeys: readonly string[], newKeys: readonly string[]) => {
-    const free = groupBy(
+    const free = Map.groupBy(
       [...oldKeys.keys()].filter((index) => !taken.has(index)).reverse(),
       (index) => oldKeys[index],
     )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { caseCount, pickSeed } from '../../testing/case-counts.ts'
 import { FieldSelection } from '../field-selection.ts'
@@ -61,12 +61,12 @@ describe('JsonSelector', () => {
     expect(selectFields(`{"a":${'['.repeat(600)}${']'.repeat(600)}}`, 'a')).toBeNull()
   })
 
-  it('accepts the same texts as JSON.parse, including texts with one random character replaced', () => {
+  it('accepts the same texts as JSON.parse, including texts with one random character replaced', async () => {
     const mutationArbitrary = fc.record({
       at: fc.nat(),
       character: fc.constantFrom(...'{}[]",:\\0189.eE+-tfn u\n'.split('')),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.dictionary(fc.oneof(fc.string(), fc.constant('outer')), fc.jsonValue()),
         fc.option(mutationArbitrary),

@@ -65,7 +65,7 @@ export class JsonSelector {
     let hasLostField = false
     this.#write(CODES.openObject)
     let position = skipWhitespace(json, start + 1)
-    for (let hasField = bytes[position] !== CODES.closeObject; hasField; ) {
+    for (let hasField = bytes[position] !== CODES.closeObject; hasField;) {
       const nameStart = position
       const nameEnd =
         position < end && bytes[position] === CODES.quote ? this.#readName(json, position) : INVALID
@@ -101,7 +101,7 @@ export class JsonSelector {
     const { bytes, end } = json
     this.#write(CODES.openArray)
     let position = skipWhitespace(json, start + 1)
-    for (let hasItem = bytes[position] !== CODES.closeArray; hasItem; ) {
+    for (let hasItem = bytes[position] !== CODES.closeArray; hasItem;) {
       position = this.#selectValue(json, position, depth)
       if (position === INVALID) return INVALID
       position = skipWhitespace(json, position)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { pickSeed } from '../../testing/case-counts.ts'
 import { PayloadError } from '../payload-error.ts'
@@ -27,11 +27,11 @@ describe('the JSON Schema codec', () => {
     expect(codec.encode(text).toString()).toBe(text)
   })
 
-  it('keeps all digits and characters of any valid value', () => {
+  it('keeps all digits and characters of any valid value', async () => {
     const itemsArbitrary = fc.array(
       fc.record({ sku: fc.string({ unit: fc.constantFrom('a', 'ü', '😀', '"', '\\', '\n', '\0') }) }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt(-(2n ** 63n), 2n ** 64n), itemsArbitrary, (id, items) => {
         const text = `{"id":${id},"items":${JSON.stringify(items)}}`
         expect(codec.decode(codec.encode(text))).toBe(text)

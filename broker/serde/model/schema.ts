@@ -6,15 +6,7 @@ import { DataError } from './data-error.ts'
 
 /** The types without parts. */
 export type PrimitiveType =
-  | 'int8'
-  | 'int16'
-  | 'int32'
-  | 'int64'
-  | 'float32'
-  | 'float64'
-  | 'boolean'
-  | 'string'
-  | 'bytes'
+  'int8' | 'int16' | 'int32' | 'int64' | 'float32' | 'float64' | 'boolean' | 'string' | 'bytes'
 
 /** What all schemas have. */
 export interface SchemaProperties {

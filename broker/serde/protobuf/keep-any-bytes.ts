@@ -1,6 +1,5 @@
 /** Keeps what the text of an `Any` does not show: the order of its fields, and the fields that its schema lacks. */
 import protobuf from 'protobufjs'
-import { groupBy } from '../../base/group-by.ts'
 import { stringifyExactly } from '../json-text/exact-json.ts'
 import { PayloadError } from '../payload-error.ts'
 import { ANY_NAME } from './any-types.ts'
@@ -29,14 +28,14 @@ export function keepAnyBytes(
   const before = listAnyMessages(type.decode(original), inner)
   if (before.length === 0) return keepUnknownFields(type, { edited, original })
   const message = decodeWhole(type, edited)
-  const originalsByText = groupBy(before, ({ text }) => text)
+  const originalsByText = Map.groupBy(before, ({ text }) => text)
   const changed = listAnyMessages(message, inner).filter((any) => {
     const same = originalsByText.get(any.text)?.shift()
     if (same !== undefined) setBytes(any, same.bytes)
     return same === undefined
   })
-  const originalsByUrl = groupBy([...originalsByText.values()].flat(), ({ url }) => url)
-  for (const [url, items] of groupBy(changed, (any) => any.url)) {
+  const originalsByUrl = Map.groupBy([...originalsByText.values()].flat(), ({ url }) => url)
+  for (const [url, items] of Map.groupBy(changed, (any) => any.url)) {
     const innerType = inner.findType(url)?.type
     const originals = (originalsByUrl.get(url) ?? []).filter(isDecoded)
     if (innerType === undefined || !items.every(isDecoded)) continue

@@ -43,7 +43,7 @@ export function readMessageType(
  */
 export function encodeMessageIndexes(file: ProtoFile, type: protobuf.Type): Buffer {
   const indexes: number[] = []
-  for (let child: protobuf.Type | null = type; child !== null; ) {
+  for (let child: protobuf.Type | null = type; child !== null;) {
     const parent: protobuf.NamespaceBase | null = child.parent
     const outerMessage: protobuf.Type | null = parent instanceof protobuf.Type ? parent : null
     indexes.unshift(messagesIn(outerMessage?.nestedArray ?? file.types).indexOf(child))

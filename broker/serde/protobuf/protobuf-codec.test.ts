@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import protobuf from 'protobufjs'
 import { describe, expect, it } from 'vitest'
 import { pickSeed } from '../../testing/case-counts.ts'
@@ -87,7 +87,7 @@ describe('the Protobuf codec', () => {
     expect(codec.encode(codec.decode(bytes))).toEqual(bytes)
   })
 
-  it('encodes a message to the same bytes as protobufjs', () => {
+  it('encodes a message to the same bytes as protobufjs', async () => {
     const { root } = protobuf.parse(
       PARCEL_PROTO.replaceAll(/import .*/g, '').replaceAll(/google\.protobuf\.\w+|Address/g, 'Part'),
     )
@@ -100,7 +100,7 @@ describe('the Protobuf codec', () => {
       state: fc.constantFrom(0, 1),
       parts: fc.array(fc.record({ sku: fc.string() })),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(parcelArbitrary, (value) => {
         const bytes = Buffer.concat([Buffer.of(0), type.encode(type.fromObject(value)).finish()])
         expect(codec.encode(codec.decode(bytes))).toEqual(bytes)

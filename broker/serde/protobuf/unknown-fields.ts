@@ -1,7 +1,6 @@
 /** The fields of a message that its schema lacks. A producer can be ahead of the registry. */
 
 import protobuf from 'protobufjs'
-import { groupBy } from '../../base/group-by.ts'
 import { PayloadError } from '../payload-error.ts'
 
 /** True if the message, or a message inside it, has such a field. */
@@ -73,7 +72,7 @@ function pairItems(
     before.flatMap((item, index) => (isInPlace(item, index) ? [[item, after[index]]] : [])),
   )
   const taken = new Set(partners.values())
-  const candidates = groupBy(
+  const candidates = Map.groupBy(
     after.filter((item) => !taken.has(item)),
     contentOf,
   )

@@ -37,10 +37,10 @@ let snappyCache: { readonly decoder: BlockDecoder | null } | null = null
 
 /**
  * Frees the output of a native decoder, which must not be used afterwards. The garbage collector would free it much later,
- * so that each block would get new pages, whose faults cost more than the decoding. Node 20 cannot do this.
+ * so that each block would get new pages, whose faults cost more than the decoding.
  */
 export function releaseBlock({ buffer, length }: Buffer): void {
-  if (length !== buffer.byteLength || !('transfer' in buffer) || typeof buffer.transfer !== 'function') return
+  if (length !== buffer.byteLength || !(buffer instanceof ArrayBuffer)) return
   try {
     buffer.transfer(0)
   } catch {

@@ -1,14 +1,9 @@
 import zlib from 'node:zlib'
 import { MIB } from '../../base/units.ts'
 import { isOutputLimitError, malformedDataError, outputTooLargeError } from './malformed.ts'
-import { wasmZstdCompress, wasmZstdDecompress } from './zstd-wasm.ts'
-
-/** zlib supports zstd from Node 22.15 on. */
-const HAS_NATIVE_ZSTD = Object.hasOwn(zlib, 'zstdCompressSync')
 
 /** Compresses with zstd. Levels are -131072 to 22. The default is 3, as in Kafka. */
 export function zstdCompress(bytes: Buffer, level = DEFAULT_LEVEL): Buffer {
-  if (!HAS_NATIVE_ZSTD) return wasmZstdCompress(bytes, level)
   return zlib.zstdCompressSync(bytes, { params: { [zlib.constants.ZSTD_c_compressionLevel]: level } })
 }
 
@@ -17,11 +12,10 @@ export function zstdCompress(bytes: Buffer, level = DEFAULT_LEVEL): Buffer {
  * @throws KafkaError CORRUPT_MESSAGE for malformed input or more than `maxOutputBytes`.
  */
 export function zstdDecompress(bytes: Buffer, maxOutputBytes: number, isTemporary = false): Buffer {
-  if (!HAS_NATIVE_ZSTD) return wasmZstdDecompress(bytes, maxOutputBytes)
   const frames: Buffer[] = []
   let outputBytes = 0
   // zlib stops after the first frame, and Kafka reads them all.
-  for (let start = 0; frames.length === 0 || start < bytes.length; ) {
+  for (let start = 0; frames.length === 0 || start < bytes.length;) {
     if (frames.length === MAX_FRAMES)
       throw malformedDataError('zstd', `it has more than ${MAX_FRAMES} frames`)
     const { buffer, inputBytes } = decompressFrame(

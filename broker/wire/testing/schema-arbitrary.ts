@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { toInt64 } from '../../base/int64.ts'
 import { ZERO_UUID } from '../reader.ts'
 import { type Field, type Fields, parseVersionRange, type ScalarKind } from '../schema/schema-dsl.ts'

@@ -1,6 +1,5 @@
 /** Prepares previewed changes for `changes.apply`. */
 
-import { groupBy } from '#broker/base/group-by'
 import { type ChangePreview, type ClusterChange, MAX_CHANGES } from '../../changes.ts'
 import type { Identity } from '../../values.ts'
 
@@ -16,7 +15,7 @@ export function splitIntoBatches<Step extends { readonly change: ClusterChange }
   startsBatch: (step: Step, batch: readonly Step[]) => boolean = () => false,
 ): Step[][] {
   const batches: Step[][] = []
-  for (const group of groupBy(steps, (step) => getConfigResource(step.change) ?? step).values()) {
+  for (const group of Map.groupBy(steps, (step) => getConfigResource(step.change) ?? step).values()) {
     const batch = batches.at(-1)
     if (
       batch === undefined ||

@@ -1,4 +1,3 @@
-import { groupBy } from '#broker/base/group-by'
 import type { ConfigEntries, ConfigSection } from './config-entries.ts'
 
 const LOCALHOST_PATTERN = /^(localhost|127\.0\.0\.1):/
@@ -25,7 +24,7 @@ export function clientSectionsFromBrokerConfigs(
       const port = /(?<!\d)(\d+):9092\b/.exec(valuesOf(entries, 'ports').join())?.[1]
       return port === undefined ? [] : [{ label, entries: [['bootstrap.servers', `localhost:${port}`]] }]
     })
-  const clusters = groupBy(brokers, ({ label, entries }) => {
+  const clusters = Map.groupBy(brokers, ({ label, entries }) => {
     const key = CLUSTER_CONFIGS.map((name) => valuesOf(entries, name).toSorted()).join()
     return key.includes('@localhost:') ? label : key
   })

@@ -1,6 +1,5 @@
 /** Reads text with one `name=value` in each line: Java properties, librdkafka and INI files, `.env` files and exports. */
 
-import { groupBy } from '#broker/base/group-by'
 import { parseProperties } from '#broker/base/java-properties'
 import {
   applyProfiles,
@@ -33,7 +32,7 @@ export function readProperties(text: string): readonly ConfigSection[] {
   const documents = text.split(/^[#!]---\s*$/m).map(readDocument)
   return applyProfiles(
     documents.flatMap((entries) =>
-      [...groupBy(entries, ([name]) => /^%([\w-]+)\./.exec(name)?.[1])].map(([profile, group]) => ({
+      [...Map.groupBy(entries, ([name]) => /^%([\w-]+)\./.exec(name)?.[1])].map(([profile, group]) => ({
         label: profile ?? springProfileOf(group),
         entries: group.map(([name, value]) => [name.replace(/^%[\w-]+\./, ''), value] as const),
       })),

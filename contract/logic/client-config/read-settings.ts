@@ -1,6 +1,5 @@
 /** Extracts connection settings from a Kafka client configuration that the user has pasted. */
 
-import { groupBy } from '#broker/base/group-by'
 import { isStackOverflow } from '#broker/base/is-stack-overflow'
 import type { SuppliedSetting } from '../../connection-checks.ts'
 import { SecurityProtocol } from '../../connections.ts'
@@ -113,7 +112,7 @@ function selectDistinct(clusters: readonly PastedSettings[]): readonly PastedSet
       (Object.keys(cluster.security).length > 0 &&
         (!isAnyComplete || cluster.unused.some(({ name }) => /bootstrap|brokers/.test(name)))),
   )
-  const groups = groupBy(usableClusters, ({ bootstrapServers, schemaRegistry, security, secrets }) =>
+  const groups = Map.groupBy(usableClusters, ({ bootstrapServers, schemaRegistry, security, secrets }) =>
     JSON.stringify([bootstrapServers, schemaRegistry, security, secrets]),
   )
   return [...groups.values()].flatMap(

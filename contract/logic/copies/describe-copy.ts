@@ -1,6 +1,5 @@
 /** The sentences about an exact copy that the app, the command and its job share. */
 
-import { groupBy } from '#broker/base/group-by'
 import type { CopyPlace, CopySummary, MaskedFields, MaskingReport } from '../../exact-copy.ts'
 import { formatInteger, plural } from '../text/format-number.ts'
 
@@ -70,7 +69,7 @@ export function describeUndecodable(records: MaskingReport['undecodable']): stri
   const sorted = records.toSorted(
     (a, b) => a.topic.localeCompare(b.topic) || a.partition - b.partition || a.offset - b.offset,
   )
-  return [...groupBy(sorted, ({ reason }) => reason)].map(([reason, group]) => {
+  return [...Map.groupBy(sorted, ({ reason }) => reason)].map(([reason, group]) => {
     const isAt = (index: number, place: (typeof group)[number], step: number) => {
       const other = group[index + step]
       return (
@@ -105,7 +104,7 @@ export function arrangeFields(fields: Iterable<string>): string[] {
 }
 
 function listFields(fields: readonly string[]): string {
-  return [...groupBy(arrangeFields(fields).map(splitField), ({ topic }) => topic)]
+  return [...Map.groupBy(arrangeFields(fields).map(splitField), ({ topic }) => topic)]
     .map(([topic, group]) => `${group.map(({ path }) => path).join(', ')} in ${topic}`)
     .join('; ')
 }

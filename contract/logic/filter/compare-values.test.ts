@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { compareValues } from './compare-values.ts'
 
@@ -21,13 +21,13 @@ it.each([
   expect(Math.sign(compareValues(left, right))).toBe(expected)
 })
 
-it('orders numbers of any size as BigInts do', () => {
+it('orders numbers of any size as BigInts do', async () => {
   const number = fc.record({
     digits: fc.oneof(fc.bigInt(-20n, 20n), fc.bigInt(10n ** 20n, 10n ** 20n + 20n)),
     exponent: fc.constantFrom(-401, -400, -1, 0, 1, 400, 401),
   })
   const toText = ({ digits, exponent }: { digits: bigint; exponent: number }) => `${digits}e${exponent}`
-  fc.assert(
+  await fc.assert(
     fc.property(number, number, (a, b) => {
       const difference =
         a.digits * 10n ** BigInt(a.exponent + 401) - b.digits * 10n ** BigInt(b.exponent + 401)

@@ -129,7 +129,7 @@ function split(text: string, separator: RegExp): string[] {
   const quotedText = /"(?:[^"\\]|\\.)*"|(?<![\p{L}\d])'[^']*'|\\./suy
   let start = 0
   let depth = 0
-  for (let position = 0; position < text.length; ) {
+  for (let position = 0; position < text.length;) {
     quotedText.lastIndex = position
     separator.lastIndex = position
     SPACES.lastIndex = position

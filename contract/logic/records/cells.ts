@@ -107,7 +107,7 @@ export function listOpenedFields(value: CellPayload): OpenedField[] | null {
 function listLayers(value: CellPayload): readonly Layer[] {
   const layers: Layer[] = []
   let view = (value.undecodedReason === undefined && openView(value)) || undefined
-  for (let path: string[] = []; view?.type === 'object' && layers.length < MAX_LAYERS; ) {
+  for (let path: string[] = []; view?.type === 'object' && layers.length < MAX_LAYERS;) {
     const storedPath = [...(layers.at(-1)?.storedPath ?? []), ...path]
     layers.push({ fields: new Map(view.children.map((child) => [child.name, child])), storedPath, path })
     const names = view.wrappedPath

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import Papa from 'papaparse'
 import { expect, it } from 'vitest'
 import { CsvForm, formatCsvText } from './csv-text.ts'
@@ -45,9 +45,9 @@ it('names the line of a quote that is not closed', () => {
   expect(() => readCells('a,b\n1,"x\n2,y')).toThrow('opens on line 2 is never closed')
 })
 
-it('reads back every text that an export writes, and agrees with Papa Parse', () => {
+it('reads back every text that an export writes, and agrees with Papa Parse', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'a1 ,;|\t\r\n"=-@#'.split('')), minLength: 1 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(text, text)), fc.constantFrom(...CsvForm.options), (values, form) => {
       const rows = [['a', 'b'], ...values]
       const csv = rows.map((cells) => cells.map((cell) => formatCsvText(cell, form)).join(',')).join('\r\n')

@@ -6,7 +6,6 @@
  * `csv-parse` takes ten times as long.
  */
 
-import { groupBy } from '#broker/base/group-by'
 import { AppError } from '../../errors.ts'
 import { restoreCsvText } from './csv-text.ts'
 import { unwrapText } from './text-file.ts'
@@ -167,7 +166,7 @@ function sampleRows(text: string, separator: string): TableRow[] {
 
 /** Of equally common values, the largest wins. Returns 0 for an empty list. */
 function mostCommon(values: readonly number[]): number {
-  const groups = [...groupBy(values, (value) => value)]
+  const groups = [...Map.groupBy(values, (value) => value)]
   return groups.toSorted(([a, as], [b, bs]) => bs.length - as.length || b - a)[0]?.[0] ?? 0
 }
 

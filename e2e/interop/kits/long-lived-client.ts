@@ -13,7 +13,6 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
-import { type Deferred, deferred } from '../../../broker/base/deferred.ts'
 import { CheckFailure } from '../checks.ts'
 import type { Command } from '../commands.ts'
 
@@ -32,7 +31,7 @@ export class LongLivedClient {
   readonly #process
   readonly #whenClosed
   #received: string[] = []
-  #answer: Deferred<string> | null = null
+  #answer: PromiseWithResolvers<string> | null = null
   #errors = ''
 
   constructor({ file, args }: ReturnType<Driver>) {
@@ -50,7 +49,7 @@ export class LongLivedClient {
 
   /** @throws CheckFailure if the library reports an error. */
   async call(...words: readonly string[]): Promise<string> {
-    const answer = deferred<string>()
+    const answer = Promise.withResolvers<string>()
     this.#answer = answer
     this.#process.stdin.write(`${words.join(' ')}\n`)
     const timer = setTimeout(() => answer.resolve('error No answer.'), ANSWER_TIMEOUT_MS)

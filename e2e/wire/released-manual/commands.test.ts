@@ -99,7 +99,10 @@ async function runLine(text: string, shell: UserShell): Promise<void> {
   // The demo has a topic of this name with another schema, which would refuse the records.
   const line = await adapt(shell.localize(text).replace('copy payments payments ', 'copy payments paid '))
   const [, readyText, command] = findRule(READY_TEXTS, text) ?? []
-  if (readyText === undefined) return void (await shell.read(line, findRule(EXIT_CODES, text)?.[1]))
+  if (readyText === undefined) {
+    await shell.read(line, findRule(EXIT_CODES, text)?.[1])
+    return
+  }
   const { result, waitFor, stop } = shell.start(line)
   const whenReady = waitFor(readyText).finally(stop)
   const repeat = async () => {

@@ -72,7 +72,10 @@ export function describeManual(title: string, defineTests: () => void): void {
 export function itKeeps(check: Check, { page, text }: Example, task: () => unknown): void {
   const isListed = UPGRADE_STEPS.some((each) => each.page === page && each.example === text)
   const title = `${page}: ${text.replaceAll(/\s+/g, ' ').slice(0, 150)}`
-  if (!isListed) it(`${check} ${title}`, async () => void (await task()))
+  if (!isListed)
+    it(`${check} ${title}`, async () => {
+      await task()
+    })
   else
     it(`has an upgrade step for ${title}`, async () => {
       await expect(async () => task(), 'the example works, so it needs no upgrade step').rejects.toThrow()

@@ -1,7 +1,6 @@
 /** `loupe dead-letters` */
 
 import { countOf } from '#broker/base/count-of'
-import { groupBy } from '#broker/base/group-by'
 import { advice, type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { describeSearch } from '#contract/logic/records/describe-search'
@@ -156,7 +155,7 @@ async function planSend({ client, flags, terminal, options }: SendCall, request:
   const kept = request.records.filter(
     (record) => ![leftOut, unchecked, sent].some((places) => places.has(placeOf(record))),
   )
-  const rows = [...groupBy(kept, ({ targetTopic }) => targetTopic)].map(([target, { length }]) => ({
+  const rows = [...Map.groupBy(kept, ({ targetTopic }) => targetTopic)].map(([target, { length }]) => ({
     action: 'Send back',
     target,
     letters: length,

@@ -57,7 +57,9 @@ export function reachLab(
       list: () => clients.list({ connectionId }, options),
       describe: (client) => clients.describe({ connectionId, client }, options),
       requests: (query) => clients.requests({ connectionId, ...query }, options),
-      assign: async (assignment) => void (await clients.assign({ connectionId, assignment }, options)),
+      assign: async (assignment) => {
+        await clients.assign({ connectionId, assignment }, options)
+      },
       survive: (client, run) => clients.survive({ ...change, client, ...run }, options),
       runs: (client) => clients.runs({ connectionId, client }, options),
       confirmCrash: () => clients.confirmCrash({ connectionId }, options),
@@ -65,7 +67,9 @@ export function reachLab(
     faults: {
       list: () => clients.rules({ connectionId }, options),
       add: (rule) => clients.addRule({ ...change, rule }, options),
-      remove: async (id) => void (await clients.removeRule({ connectionId, id }, options)),
+      remove: async (id) => {
+        await clients.removeRule({ connectionId, id }, options)
+      },
       cause: (fault) => clients.cause({ ...change, fault }, options),
     },
   }
@@ -116,7 +120,9 @@ function reachControlPort(controlPort: ControlPort, options: LabAddress['options
       list: () => call<ClientList>('clients').then(toObserved),
       describe: (client) => call<ApplicationDetail>(pathOf(client)).then(toObserved),
       requests: ({ client }) => call<RequestList>(`${pathOf(client)}/requests`).then(toObserved),
-      assign: async (body) => void (await call('assignments', { body })),
+      assign: async (body) => {
+        await call('assignments', { body })
+      },
       survive: (client, body = {}) => call(`${pathOf(client)}/survive`, { body, timeoutMs: MAX_RUN_MS }),
       runs: async (client) => (await call<{ runs: SurvivalRun[] }>(`${pathOf(client)}/runs`)).runs,
       confirmCrash: (client) => call(`${pathOf(client)}/crashed`, { body: {} }),

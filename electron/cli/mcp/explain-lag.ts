@@ -1,7 +1,6 @@
 /** Watches a group for some seconds, and puts its verdict and the facts about its lag into sentences. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { formatFigure } from '#contract/figure'
 import type { GroupDetail } from '#contract/groups'
@@ -48,7 +47,7 @@ export async function explainLag(context: ClusterContext, groupId: string, secon
 function describePartitions(verdicts: readonly PartitionVerdict[]): string[] {
   const troubled = verdicts.filter(({ kind }) => kind !== 'keepsUp')
   return [
-    ...groupBy(troubled, ({ cause, topic }) => (cause === 'leftOver' ? topic : cause)).values(),
+    ...Map.groupBy(troubled, ({ cause, topic }) => (cause === 'leftOver' ? topic : cause)).values(),
   ].flatMap((rows) => {
     const [first] = rows
     if (first === undefined) return []

@@ -112,7 +112,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
           : []),
       ]
       // The page is cut here and not by `limitResult`, because its cursor must cover the records that do not fit.
-      for (let count = records.length; ; ) {
+      for (let count = records.length; ;) {
         const { nextCursor, ...page } = outcome.toPage(count)
         const isCut = count < records.length
         const result = {

@@ -91,7 +91,7 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
     return result
   }
   const readAssignments = async () => {
-    for (let next = stream.next(); limit.remainingCount > 0 && !stop.aborted; ) {
+    for (let next = stream.next(); limit.remainingCount > 0 && !stop.aborted;) {
       terminal.progress(`Joining the group ${groupId}`)
       const result = await Promise.race([next, whenStopped])
       if (result === null || result.done) return

@@ -1,7 +1,6 @@
 /** Makes a page of the rows of a scan. A search that reads likely places first can send more than its limit, and from beyond a gap. */
 
 import { countOf } from '#broker/base/count-of'
-import { groupBy } from '#broker/base/group-by'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { spanAll } from '#contract/logic/records/offset-set'
 import { toScanOrder } from '#contract/logic/records/scan-order'
@@ -47,7 +46,7 @@ function addRows(
   order: ScanInput['order'],
 ): ScanRange[] {
   let ranges = [...rest]
-  for (const [partition, own] of groupBy(rows, (row) => row.partition)) {
+  for (const [partition, own] of Map.groupBy(rows, (row) => row.partition)) {
     const span = spanAll(own.map(({ offset }) => ({ from: offset, to: offset + 1 })))
     const follows = (range: ScanRange) =>
       range.partition === partition && (order === 'newest' ? range.from < span.to : range.to > span.from)

@@ -1,5 +1,4 @@
 /** Prints the partitions that a group has assigned to the command, and knows the offsets that may be committed. */
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -62,7 +61,7 @@ export class AssignmentReader {
     const { call, printer, isFollowing, limit, stop } = this.#read
     const starts = [...this.#offsets.values()]
     if (starts.length === 0) return
-    const startsByTopic = groupBy(starts, ({ topic }) => topic)
+    const startsByTopic = Map.groupBy(starts, ({ topic }) => topic)
     const topics = printer.input.topics.flatMap((entry) => {
       const partitions = startsByTopic.get(entry.topic)?.map(({ partition }) => partition)
       return partitions === undefined ? [] : { ...entry, partitions }

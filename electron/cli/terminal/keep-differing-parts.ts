@@ -1,5 +1,3 @@
-import { groupBy } from '#broker/base/group-by'
-
 type Sides = Readonly<Record<'source' | 'target', string | null>>
 
 /** Two schemas that are both shorter than this are easier to compare whole. */
@@ -33,6 +31,6 @@ function identify(part: string): string {
 }
 
 function subtract(parts: readonly string[], others: readonly string[]): string[] {
-  const free = groupBy(others, identify)
+  const free = Map.groupBy(others, identify)
   return parts.filter((part) => free.get(identify(part))?.pop() === undefined)
 }

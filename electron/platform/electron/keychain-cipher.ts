@@ -9,15 +9,24 @@ import type { SecretCipher } from '../platform.ts'
 /** Marks text that the keychain has encrypted. */
 const KEYCHAIN_PREFIX = 'keychain:'
 
+interface BlockingStorage {
+  isEncryptionAvailable(): boolean
+  encryptString(text: string): Buffer
+  decryptString(bytes: Buffer): string
+}
+
+// The cast is safe, because these functions are called only in an Electron that lacks the asynchronous ones.
+const blocking = safeStorage as typeof safeStorage & BlockingStorage
+
 /** ELECTRON_OVERRIDE_DIST_PATH can select an older Electron, which has only the blocking functions. The results are the same. */
 const keychain =
   typeof safeStorage.isAsyncEncryptionAvailable === 'function'
     ? safeStorage
     : {
-        isAsyncEncryptionAvailable: async () => safeStorage.isEncryptionAvailable(),
-        encryptStringAsync: async (text: string) => safeStorage.encryptString(text),
+        isAsyncEncryptionAvailable: async () => blocking.isEncryptionAvailable(),
+        encryptStringAsync: async (text: string) => blocking.encryptString(text),
         decryptStringAsync: async (bytes: Buffer) => ({
-          result: safeStorage.decryptString(bytes),
+          result: blocking.decryptString(bytes),
           shouldReEncrypt: false,
         }),
       }

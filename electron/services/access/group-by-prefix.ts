@@ -1,4 +1,3 @@
-import { groupBy } from '#broker/base/group-by'
 import type { AccessRow } from '#contract/access'
 
 export type NamedRights = Pick<AccessRow, 'name' | 'operations'>
@@ -13,7 +12,7 @@ export function groupByPrefix(items: readonly NamedRights[], knownLength = 0): A
     const length = /^[._-]*[^._-]+[._-]/.exec(name.slice(knownLength))?.[0].length
     return length === undefined ? null : name.slice(0, knownLength + length)
   }
-  return [...groupBy(sortedItems, prefixOf)]
+  return [...Map.groupBy(sortedItems, prefixOf)]
     .flatMap(([prefix, members]): AccessRow[] => {
       const operations = members[0]?.operations ?? null
       if (prefix === null || members.length === 1)

@@ -47,7 +47,7 @@ export async function scanOffsets(range: ScannedRange, cluster: AuditedCluster):
     kinds[kind] += next - position
     position = next
   }
-  for (let emptyCount = 0; position < range.end && emptyCount < MAX_EMPTY_FETCHES; ) {
+  for (let emptyCount = 0; position < range.end && emptyCount < MAX_EMPTY_FETCHES;) {
     const before = position
     const { records, abortedTransactions, logStartOffset } = await fetchFrom(
       { ...range, start: position },
@@ -65,7 +65,7 @@ export async function scanOffsets(range: ScannedRange, cluster: AuditedCluster):
         advance(kind, entry.lastOffset + 1)
         continue
       }
-      for (const reader = openRecords(records, entry); reader.next(); ) {
+      for (const reader = openRecords(records, entry); reader.next();) {
         const { offset, timestampMs } = reader.view
         advance('removed', offset)
         if (offset >= position)

@@ -5,7 +5,6 @@
 
 import type { AuditedPartition, OffsetPart } from '#broker/applications/model/audit'
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { type AuditRange, countDeleted } from './audit-ranges.ts'
 import type { AuditQuery, AuditRows, RawPart } from './audit-statement.ts'
@@ -37,7 +36,7 @@ export async function sumOffsets(
   cluster: AuditedCluster,
 ): Promise<OffsetSum[]> {
   const { sinceMs, outputsPerInput } = query
-  const rowsByPartition = groupBy(
+  const rowsByPartition = Map.groupBy(
     rows.offsets,
     ({ source, part }) => `${query.sources[source]?.topic} ${part}`,
   )

@@ -2,7 +2,6 @@
 
 import { randomUUID } from 'node:crypto'
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import { raceAbort } from '#broker/base/race-abort'
 import type { AppServices } from '#contract'
 import { type ChangeResult, type ClusterChange, isPermanentDeletion } from '#contract/changes'
@@ -76,7 +75,7 @@ export async function applyChanges(
       'apply' in getHandler(change) || earlierIndexes.length > 0
         ? change
         : (getConfigResource(change) ?? change.type)
-    for (const group of groupBy(selectedSteps, toRequestKey).values())
+    for (const group of Map.groupBy(selectedSteps, toRequestKey).values())
       for (const [step, outcome] of await applyGroup(group, context, followsFailure)) {
         outcomes.push(outcome)
         const entry = await withGracePeriod(context, (lateSignal) =>

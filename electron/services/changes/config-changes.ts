@@ -1,7 +1,6 @@
 /** Sets and removes configs of topics and brokers. Those of one resource are checked and sent together. */
 
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import { START_ONLY_CONFIG, START_ONLY_NOTE } from '#broker/config/without-effect'
 import { type ClusterChange, getChangedObjectName } from '#contract/changes'
 import { compareValue, sentOnce } from '../shared/changes/carry-out.ts'
@@ -32,7 +31,7 @@ const THROTTLE_RATE =
 export const configChanges: ChangeHandler<ConfigChange> = {
   targetOf: (change) => `${change.type}/${toResource(change).name}/${change.config}`,
   describe: async (changes, context) => {
-    const groups = [...groupBy(changes, (change) => toResource(change).name).values()]
+    const groups = [...Map.groupBy(changes, (change) => toResource(change).name).values()]
     const descriptions = new Map(
       (await inParallel(groups, MAX_PARALLEL_RESOURCES, (group) => describeResource(group, context))).flat(),
     )

@@ -1,7 +1,6 @@
 /** Deletes the records of a topic or of one partition, all or up to an offset. */
 import type { TopicMetadata } from '#broker'
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import type { ClusterChange } from '#contract/changes'
 import { findRecordDeletionProblem } from '#contract/logic/changes/record-deletion'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'
@@ -35,7 +34,7 @@ export const deleteRecords: ChangeHandler<Deletion> = {
       context.isPreview ? describeTopicUse(existingTopics, context) : null,
       context.isPreview ? describeOwners(names, context) : null,
     ])
-    const boundsByTopic = groupBy(bounds, ({ start }) => start?.topic)
+    const boundsByTopic = Map.groupBy(bounds, ({ start }) => start?.topic)
     return changes.map((change) => {
       const { topic, partition, beforeOffset } = change
       const result =

@@ -1,6 +1,5 @@
 /** Describes a change of a group's offsets for people. */
 import { countOf } from '#broker/base/count-of'
-import { groupBy } from '#broker/base/group-by'
 import type { Int64 } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import type { ChangeDescription } from '../shared/changes/change-handler.ts'
@@ -14,7 +13,7 @@ const MAX_LISTED_PARTITIONS = 12
 /** Returns a line for each topic, so that its name stands once and not before every offset. */
 export function listOffsetLines(before: Offsets, after: Offsets): NonNullable<ChangeDescription['lines']> {
   const oldOffsets = new Map(before.map((row) => [partitionKey(row), row.offset]))
-  return [...groupBy(after, ({ topic }) => topic)].map(([topic, rows]) => {
+  return [...Map.groupBy(after, ({ topic }) => topic)].map(([topic, rows]) => {
     const listed = rows.slice(0, MAX_LISTED_PARTITIONS)
     const rest = rows.length > listed.length ? ` and ${rows.length - listed.length} more` : ''
     const format = (offsetOf: (row: Offsets[number]) => Int64 | null | undefined) =>

@@ -1,6 +1,5 @@
 import type { ClientList } from '#broker/applications/model/application'
 import { isDefaultName, toApplicationName } from '#broker/applications/model/client-name'
-import { groupBy } from '#broker/base/group-by'
 import { incomplete } from '#contract/caveat'
 import { type Observed } from '#contract/clients'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
@@ -25,13 +24,13 @@ export async function listGroupClients(
   const allMembers = descriptions.flatMap(({ groupId, members }) =>
     members.map((member) => ({ ...member, groupId })),
   )
-  const membersById = groupBy(allMembers, ({ clientId }) => toApplicationName(clientId))
+  const membersById = Map.groupBy(allMembers, ({ clientId }) => toApplicationName(clientId))
   const nameOf = ({ clientId, groupId }: (typeof allMembers)[number]) => {
     const name = toApplicationName(clientId)
     const isShared = isDefaultName(name) && membersById.get(name)?.some((other) => other.groupId !== groupId)
     return isShared ? `${name} (${groupId})` : name
   }
-  const clients = [...groupBy(allMembers, nameOf)].map(([name, members]) => ({
+  const clients = [...Map.groupBy(allMembers, nameOf)].map(([name, members]) => ({
     name,
     software: [],
     framework: null,

@@ -1,6 +1,5 @@
 /** Finds the changes that turn one state into another. It does no I/O, and the wanted state can come from files or a cluster. */
 
-import { groupBy } from '#broker/base/group-by'
 import { haveSameFields, withoutFields } from '#broker/registry-client/open-fields'
 import { withoutInheriting } from '#broker/registry-client/whole-schema'
 import { aclKey } from '#contract/acls'
@@ -140,7 +139,7 @@ export function diffStates(
 /** Names such as `a-b` and `a.b` give the same variable. Users share a password only if both name its Secret. */
 function refuseSharedPasswords(differences: readonly Difference[], { user }: ClusterState): Difference[] {
   const placeholderOf = (owner: string) => toSecretPlaceholder({ owner, key: 'password' })
-  const namesByPlaceholder = groupBy(
+  const namesByPlaceholder = Map.groupBy(
     [...user]
       .filter(
         ([name, { mechanisms, password = placeholderOf(name) }]) =>

@@ -1,6 +1,5 @@
 import type { ApplicationDetail, Permission } from '#broker/applications/model/application'
 import { STREAMS_TOPIC } from '#broker/applications/model/client-name'
-import { groupBy } from '#broker/base/group-by'
 import { ACL_WILDCARD, Acl } from '#contract/acls'
 import type { AclFileKind } from '#contract/clients'
 import { type Observed } from '#contract/clients'
@@ -78,8 +77,8 @@ function toPatterns(permissions: readonly Permission[], groups: readonly string[
 
 /** A role gives all its operations on all its resources, so each operation needs its own. */
 function addRoles(state: ReturnType<typeof createEmptyState>, name: string, acls: readonly Acl[]): void {
-  for (const [operation, operationAcls] of groupBy(acls, (acl) => acl.operation)) {
-    const types = [...groupBy(operationAcls, ({ resourceType }) => resourceType)]
+  for (const [operation, operationAcls] of Map.groupBy(acls, (acl) => acl.operation)) {
+    const types = [...Map.groupBy(operationAcls, ({ resourceType }) => resourceType)]
     const patterns = Object.fromEntries(
       types
         .filter(([type]) => type !== 'CLUSTER')

@@ -1,6 +1,5 @@
 /** Writes a state as YAML. The order is fixed, so that two exports can be compared. It contains no password. */
 import { stringify } from 'yaml'
-import { groupBy } from '#broker/base/group-by'
 import { toComparable } from '#broker/registry-client/open-fields'
 import { type Acl, toKafkaCliName } from '#contract/acls'
 import { CONNECTOR_MASK, replaceSecrets, STORED_SECRET } from '#contract/logic/connect/connector-secrets'
@@ -114,7 +113,7 @@ function toUser(name: string, { mechanisms, acls, quotas }: UserState) {
     commonName === undefined
       ? mechanisms.find((each) => each === 'SCRAM-SHA-512')?.toLowerCase()
       : 'tls-external'
-  const rules = [...groupBy(acls, (acl) => JSON.stringify(toRule(acl))).values()].flatMap((group) =>
+  const rules = [...Map.groupBy(acls, (acl) => JSON.stringify(toRule(acl))).values()].flatMap((group) =>
     group.slice(0, 1).map((acl) => ({
       ...toRule(acl),
       operations: group.map(({ operation }) => toKafkaCliName(operation)),

@@ -1,7 +1,6 @@
 /** Reads the latest version and the settings of each subject, and names what files and promotions do not carry. */
 
 import { formatNames } from '#broker/base/format-names'
-import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { nullIfNotFound } from '#broker/http/service-error'
@@ -59,7 +58,7 @@ export async function readLiveSchemas(
     if (mode !== null) leftParts.push({ part: `The mode ${mode}`, subject })
   }
   if (withDeleted === null) return { schemas, leftOut: [] }
-  const leftOut = [...groupBy(leftParts, ({ part }) => part)].map(
+  const leftOut = [...Map.groupBy(leftParts, ({ part }) => part)].map(
     ([part, group]) => `${part} of ${formatNames(group.map(({ subject }) => subject).sort())} is left out.`,
   )
   const activeNames = new Set(names)
@@ -79,7 +78,7 @@ export async function readReferencedVersions(
   const versions: ReferencedVersion[] = []
   const failures: string[] = []
   const seen = new Set([...schemas].map(([subject, { version = 0 }]) => toVersionName({ subject, version })))
-  for (let referrers: Pick<SchemaState, 'references'>[] = [...schemas.values()]; referrers.length > 0; ) {
+  for (let referrers: Pick<SchemaState, 'references'>[] = [...schemas.values()]; referrers.length > 0;) {
     const missing = referrers
       .flatMap(({ references }) => references)
       .flatMap(({ subject, version = 0 }) => {

@@ -3,7 +3,6 @@
 import { KafkaError } from '#broker'
 import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
 import { formatNames } from '#broker/base/format-names'
-import { groupBy } from '#broker/base/group-by'
 import type { AppServices } from '#contract'
 import { type Acl, aclKey } from '#contract/acls'
 import { explainCaveats } from '#contract/caveat'
@@ -282,7 +281,9 @@ const readUsers: Reader = async (cluster, state, isSelected) => {
   const keysOfRoles = new Set(state.roles.flatMap(({ ownedKeys }) => ownedKeys))
   const plainAcls = state.acls.filter((acl) => !keysOfRoles.has(aclKey(acl)))
   const fitsUser = (acl: Acl) => acl.principal.startsWith('User:') && RESOURCE_TYPES.has(acl.resourceType)
-  const aclsByUser = groupBy(plainAcls.filter(fitsUser), ({ principal }) => principal.slice('User:'.length))
+  const aclsByUser = Map.groupBy(plainAcls.filter(fitsUser), ({ principal }) =>
+    principal.slice('User:'.length),
+  )
   const quotasByUser = new Map(
     quotas.flatMap(({ entity: { user, ...others }, values }) =>
       typeof user === 'string' && Object.keys(others).length === 0 ? [[user, values] as const] : [],

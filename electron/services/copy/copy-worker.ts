@@ -1,5 +1,4 @@
 /** The entry point of the worker thread that plans and runs copies. */
-import { deferred } from '#broker/base/deferred'
 import { runWorker } from '#broker/cluster/run-worker'
 import { MAX_OUTAGE_MS } from '#broker/http/wait-out-outage'
 import type { ImplementsArea } from '#contract/define'
@@ -24,7 +23,7 @@ await runWorker(async (_data: null, port) => {
       // An aborted run can still be closing. Two runs must not write one checkpoint.
       await runs.get(call.id)?.whenEnded
       const run = new CopyRun(call)
-      const ended = deferred<void>()
+      const ended = Promise.withResolvers<void>()
       runs.set(call.id, { run, whenEnded: ended.promise })
       try {
         yield* run.run(signal)

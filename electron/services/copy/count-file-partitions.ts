@@ -25,7 +25,7 @@ export async function countFilePartitions(
   }
   const chunks: AsyncIterable<Buffer> = fs.createReadStream(filePath, { highWaterMark: MIB })
   for await (const chunk of chunks)
-    for (let start = 0; start < chunk.length; ) {
+    for (let start = 0; start < chunk.length;) {
       const newline = chunk.indexOf(NEWLINE, start)
       const end = newline < 0 ? chunk.length : newline
       lineStart += chunk.toString('latin1', start, Math.min(end, start + LINE_START_BYTES - lineStart.length))

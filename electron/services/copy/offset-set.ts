@@ -1,6 +1,5 @@
 /** Offsets of a copy's target that the acknowledgements of the copy do not explain. */
 import type { KafkaClient, OffsetRange } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import type { SentBatch } from '#broker/client/producer/producer-types'
 
 /** The end of a range that includes all future records. */
@@ -12,7 +11,7 @@ export class OffsetSet {
 
   /** The ranges of a partition are sorted, and do not overlap. */
   constructor(ranges: readonly OffsetRange[]) {
-    this.#ranges = new Map(groupBy(ranges, ({ partition }) => partition))
+    this.#ranges = new Map(Map.groupBy(ranges, ({ partition }) => partition))
   }
 
   list(): OffsetRange[] {
@@ -67,7 +66,7 @@ export function toRanges({ partitions, offsets }: Omit<SentBatch, 'topic'>): Off
 
 /** Returns one range for each partition, from its first to its last offset in the sorted ranges. */
 export function spanRanges(ranges: readonly OffsetRange[]): OffsetRange[] {
-  return [...groupBy(ranges, ({ partition }) => partition)].map(([partition, group]) => ({
+  return [...Map.groupBy(ranges, ({ partition }) => partition)].map(([partition, group]) => ({
     partition,
     from: group[0]?.from ?? 0,
     to: group.at(-1)?.to ?? 0,

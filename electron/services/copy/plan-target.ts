@@ -231,7 +231,9 @@ async function measureAge(target: TopicTarget, existing: TopicFacts | null, cont
           .filter(({ from, to }) => to > from)
           .slice(0, MAX_OLDEST_PARTITIONS)
           .map((range) => ({ ...range, to: range.from + 1 })),
-      onRecord: ({ timestampMs }) => void (timestampMs >= 0 && times.push(Number(timestampMs))),
+      onRecord: ({ timestampMs }) => {
+        if (timestampMs >= 0) times.push(Number(timestampMs))
+      },
     })
   return {
     oldestMs: times.reduce((oldest, time) => Math.min(oldest, time), Number.POSITIVE_INFINITY),

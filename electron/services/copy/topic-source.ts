@@ -9,7 +9,6 @@ import {
   pollRanges,
   systemRuntime,
 } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import { type Caveat } from '#contract/caveat'
 import type { CopyProgress, SelectedRecord, TopicSource } from '#contract/copy'
@@ -67,7 +66,7 @@ export async function planSourceRanges(
 
 /** Returns the range from the first to the last selected record of each partition. */
 export function rangesOfSelection(records: readonly SelectedRecord[]): OffsetRange[] {
-  return [...groupBy(records, ({ partition }) => partition)].map(([partition, group]) => ({
+  return [...Map.groupBy(records, ({ partition }) => partition)].map(([partition, group]) => ({
     partition,
     from: group.reduce((lowest, { offset }) => Math.min(lowest, offset), Number.MAX_SAFE_INTEGER),
     to: group.reduce((highest, { offset }) => Math.max(highest, offset + 1), 0),

@@ -4,7 +4,6 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 import type { Clock } from '#broker/base/clock'
-import { deferred } from '#broker/base/deferred'
 import { Listeners } from '#broker/base/listeners'
 import { describeError, type Logger } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
@@ -104,7 +103,7 @@ async function runInThread(
   let progress: RunProgress = { ratio: 0, phase: 'starting the cluster' }
   onProgress(progress)
   const worker = await startWorker(APP_WORKERS.experiment, { name: 'experiment', data: request })
-  const outcome = deferred<RunResult>()
+  const outcome = Promise.withResolvers<RunResult>()
   const fail = (reason: string) =>
     outcome.reject(new AppError('cluster-error', `The experiment failed while ${progress.phase}: ${reason}`))
   const cancelTimeout = clock.after(MAX_RUN_SECONDS * SECOND_MS, () =>

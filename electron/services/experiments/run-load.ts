@@ -53,7 +53,7 @@ export async function runLoad(
   const events: RunResult['events'] = []
   let partition: PartitionState = { text: '', isInSync: false }
   const observe = async (phase: string, durationMs: number) => {
-    for (const untilMs = workload.elapsedMs + durationMs; workload.elapsedMs < untilMs; ) {
+    for (const untilMs = workload.elapsedMs + durationMs; workload.elapsedMs < untilMs;) {
       const state = (await readPartition(observer, fault.witnessId)) ?? partition
       if (state.text !== partition.text) events.push({ atMs: workload.elapsedMs, text: state.text })
       partition = state

@@ -1,7 +1,6 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
 
 import type { Application } from '#broker/applications/model/application'
-import { groupBy } from '#broker/base/group-by'
 import { COPY_ID_PREFIX } from '#contract/copy'
 import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/flow'
 import type { GroupDetail } from '#contract/groups'
@@ -133,7 +132,7 @@ class Graph {
   }
 
   finish(unknownDetail: string): { nodes: FlowNode[]; edges: FlowEdge[] } {
-    const edgesByTarget = groupBy(this.#edges.values(), ({ to }) => to)
+    const edgesByTarget = Map.groupBy(this.#edges.values(), ({ to }) => to)
     for (const topic of [...this.nodes.values()].filter(({ kind }) => kind === 'topic')) {
       const [edge, otherEdge] = edgesByTarget.get(topic.id) ?? []
       const rate = topic.recordsPerSec ?? null
@@ -188,7 +187,7 @@ function addConnector(graph: Graph, connector: FlowConnector): void {
 
 function addQueries(graph: Graph, { sources, queries }: FlowFacts['catalog']): void {
   const topicBySource = new Map(sources.map(({ name, topic }) => [name, topic]))
-  const groupsByQuery = groupBy(graph.freeGroups.keys(), queryIdOf)
+  const groupsByQuery = Map.groupBy(graph.freeGroups.keys(), queryIdOf)
   for (const query of queries) {
     const node = graph.add({
       kind: 'query',
@@ -233,7 +232,7 @@ function addTopology(graph: Graph, group: StreamsGroup): void {
 /** Adds the groups that no connector or query has claimed, and gives the topics of Kafka Streams to their owners. */
 function addGroups(graph: Graph, topics: readonly FlowTopic[]): void {
   const isGroup = (id: string) => graph.freeGroups.has(id) || graph.nodeByGroupId.has(id)
-  const ownedTopics = groupBy(
+  const ownedTopics = Map.groupBy(
     topics.filter(({ name }) => STREAMS_TOPIC.test(name)),
     ({ name }) => listPrefixes(name).find(isGroup),
   )

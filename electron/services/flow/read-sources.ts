@@ -1,6 +1,5 @@
 /** Reads the connectors and the producers of a cluster, with their topics. */
 
-import { groupBy } from '#broker/base/group-by'
 import { MirrorNames } from '#broker/ecosystem/connect/index'
 import type { AppServices } from '#contract'
 import { incomplete, selectCaveats, toFailureCaveat, type WithCaveats } from '#contract/caveat'
@@ -143,7 +142,7 @@ export async function readProducers(
   const { producers, caveats } = await transactions.overview({ connectionId }, { signal })
   return {
     caveats: selectCaveats(caveats, 'transactions'),
-    value: [...groupBy(producers, ({ transactionalId }) => transactionalId)].flatMap(
+    value: [...Map.groupBy(producers, ({ transactionalId }) => transactionalId)].flatMap(
       ([transactionalId, rows]) =>
         transactionalId === null
           ? []

@@ -14,7 +14,6 @@
 import { systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { countOf } from '#broker/base/count-of'
-import { groupBy } from '#broker/base/group-by'
 import { clampInt64 } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import type { Runtime } from '#broker/base/runtime'
@@ -426,7 +425,7 @@ class TraceRun {
       if (unread)
         caveats.push(incomplete('unreadable', `Some of its groups could not be read: ${unread.message}`))
       return groups.map(({ group, offsets }) => {
-        const byPartition = groupBy(
+        const byPartition = Map.groupBy(
           offsets.filter((row) => row.topic === topic),
           (row) => row.partition,
         )

@@ -6,7 +6,6 @@ import { randomUUID } from 'node:crypto'
 import { type Consumer, KafkaError, type TopicPartition } from '#broker'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { CancelTimer, Clock } from '#broker/base/clock'
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey, partitionName } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import { advice, approximate, type Caveat } from '#contract/caveat'
@@ -161,7 +160,7 @@ async function commitReadableTopics(member: Member, rows: readonly MemberOffset[
     const errorName = error instanceof KafkaError ? error.errorName : null
     const isDeleted = errorName === 'UNKNOWN_TOPIC_OR_PARTITION' || errorName === 'UNKNOWN_TOPIC_ID'
     if (!isDeleted && errorName !== 'TOPIC_AUTHORIZATION_FAILED') throw error
-    const topics = groupBy(rows, ({ topic }) => topic)
+    const topics = Map.groupBy(rows, ({ topic }) => topic)
     for (const [topic, topicRows] of topics)
       if (topics.size > 1) await commitReadableTopics(member, topicRows)
       else if (!isDeleted) member.deniedTopics.add(topic)

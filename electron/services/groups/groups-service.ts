@@ -2,7 +2,6 @@
 
 import type { TopicPartition } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
-import { groupBy } from '#broker/base/group-by'
 import type { AppServices } from '#contract'
 import { type Caveat, explainCaveats, incomplete, toFailureCaveat } from '#contract/caveat'
 import { unknownFigure, withDoubt } from '#contract/figure'
@@ -135,7 +134,7 @@ async function readSummaries(
 function describeUnknownLags(rows: readonly TopicPartition[], namesPartitions: boolean): Caveat[] {
   if (!namesPartitions)
     return rows.length === 0 ? [] : [incomplete('unreadable', UNKNOWN_LAG_REASON, { subject: 'partitions' })]
-  return [...groupBy(rows, ({ topic }) => topic)].map(([topic, group]) => {
+  return [...Map.groupBy(rows, ({ topic }) => topic)].map(([topic, group]) => {
     const partitions = group.map(({ partition }) => partition).sort((a, b) => a - b)
     const message = `The lag in ${namePartitions(partitions)} of ${topic} could not be read.`
     return incomplete('unreadable', message, { subject: 'partitions', topic, partitions })

@@ -4,7 +4,6 @@
  * for a group that does not advance.
  */
 import { KafkaError, type TopicPartition } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { exactFigure, type Figure, unknownFigure, withDoubt } from '#contract/figure'
 import { BEHIND_SECONDS, countLogOffsets, UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
@@ -219,7 +218,7 @@ function isSettled(age: LagAge | undefined): boolean {
 
 /** Puts the largest lag of every group before the second largest of any, so that a wide group leaves the others a fetch. */
 function inTurns(lags: readonly Lag[]): Lag[] {
-  return [...groupBy(lags, ({ groupId }) => groupId).values()]
+  return [...Map.groupBy(lags, ({ groupId }) => groupId).values()]
     .flatMap((list) => list.map((lag, turn) => ({ lag, turn })))
     .sort((a, b) => a.turn - b.turn)
     .map(({ lag }) => lag)

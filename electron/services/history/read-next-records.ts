@@ -1,7 +1,6 @@
 /** Fetches the next committed record of many positions together. */
 
 import { KafkaError, type RecordSource, type TopicPartition } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { EARLIEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
@@ -38,8 +37,8 @@ interface ReadOptions {
 
 /** A request can name a partition only once. Returns lists in which each partition has one position, the first ones first. */
 export function splitIntoRounds<Row extends TopicPartition>(positions: readonly Row[]): Row[][] {
-  const turns = [...groupBy(positions, partitionKey).values()].flatMap((rows) => [...rows.entries()])
-  return [...groupBy(turns, ([turn]) => turn).values()].map((round) => round.map(([, row]) => row))
+  const turns = [...Map.groupBy(positions, partitionKey).values()].flatMap((rows) => [...rows.entries()])
+  return [...Map.groupBy(turns, ([turn]) => turn).values()].map((round) => round.map(([, row]) => row))
 }
 
 /** Takes one round. A position has no entry if its partition has failed, or if the read has stopped. */

@@ -1,6 +1,5 @@
 /** Reads the current rate of each topic, and the rate and lag of each group in each of its topics. */
 
-import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
@@ -71,7 +70,7 @@ export function createTrafficReader(sources: TrafficSources) {
     )
     const groups = snapshot.groups.map(
       ({ groupId, members, partitions, assignedTopics = [], uncommitted = [] }) => {
-        const partitionsByTopic = groupBy(partitions, ({ topic }) => topic)
+        const partitionsByTopic = Map.groupBy(partitions, ({ topic }) => topic)
         const readTopic = (topic: string) => {
           const rows = partitionsByTopic.get(topic) ?? []
           const rates = rows.flatMap(({ partition }) => {

@@ -7,7 +7,6 @@
 
 import type { TopicPartition } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
 import type { Written, WrittenTopic } from '#contract/written'
@@ -76,7 +75,7 @@ export async function readWritten(
   const fromMs = toMs - BAR_COUNT * HOUR_MS
   const timesMs = Array.from({ length: BAR_COUNT }, (_, index) => fromMs + index * HOUR_MS)
   const { logs, problems } = await readLogs(client, [...new Set(topics)], signal)
-  const logsByTopic = groupBy(logs, ({ topic }) => topic)
+  const logsByTopic = Map.groupBy(logs, ({ topic }) => topic)
   const sampled = [...logsByTopic.values()]
     .flatMap((own) => samplePartitions(own.filter(({ endOffset }) => endOffset > 0)))
     .map((log) => ({ ...log, edges: keepValidEdges(memory.edges.get(log.key), log, fromMs) }))
@@ -110,7 +109,7 @@ export async function readWritten(
     .map((log) => ({ ...log, counts: countBars([log], timesMs, 1).counts }))
   const disorderedLogs = new Set(await findDisorderedLogs(client, changedLogs, signal))
   for (const log of changedLogs) memory.disorder.set(log.key, disorderedLogs.has(log))
-  const sampledByTopic = groupBy(sampled, ({ topic }) => topic)
+  const sampledByTopic = Map.groupBy(sampled, ({ topic }) => topic)
   return {
     fromMs,
     toMs,

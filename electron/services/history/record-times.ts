@@ -4,7 +4,6 @@
  */
 import { KafkaError } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { KIB, MIB, MINUTE_MS } from '#broker/base/units'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
@@ -115,9 +114,9 @@ export async function readRecordTimes<Row extends WaitingPosition>(
   const hasBudget = ({ urgency }: Row) => memory.spentBytes < BURSTS[urgency] * limits.burstBytes
   const unaffordable = new Set<Row>()
   // Several groups often stand at the same offset.
-  const byOffset = groupBy(wanted, toOffsetKey)
+  const byOffset = Map.groupBy(wanted, toOffsetKey)
   const firstRows = [...byOffset.values()].flatMap(([first]) => first ?? []).slice(0, MAX_POSITIONS_PER_CALL)
-  const rounds = [...groupBy(firstRows, ({ urgency }) => urgency).values()].flatMap(splitIntoRounds)
+  const rounds = [...Map.groupBy(firstRows, ({ urgency }) => urgency).values()].flatMap(splitIntoRounds)
   await inParallel(rounds, MAX_PARALLEL_ROUNDS, async (round) => {
     const shouldStop = () => signal.aborted || !round.every(hasBudget)
     const onFetched = (sizeBytes: number) => void (memory.spentBytes += sizeBytes)

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
-import { deferred } from '#broker/base/deferred'
 import { raceAbort } from '#broker/base/race-abort'
 import { ConnectionId } from '#contract/values'
 import { createJavaPluginsService } from './java-plugins-service.ts'
@@ -8,7 +7,7 @@ import { createJavaPluginsService } from './java-plugins-service.ts'
 /** Restarts a worker whose stop ends when the test says so, and cancels during the stop. */
 function cancelRestart() {
   const [stopped, paths, clock, controller] = [
-    deferred<void>(),
+    Promise.withResolvers<void>(),
     [] as string[],
     new ManualClock(),
     new AbortController(),

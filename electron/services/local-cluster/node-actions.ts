@@ -44,7 +44,9 @@ export class NodeActions {
 
   /** Resolves when the new broker accepts requests. @throws AppError with code `cluster-error`. */
   addBroker(): Promise<void> {
-    return this.#withCluster(async (cluster) => void (await cluster.addBroker()))
+    return this.#withCluster(async (cluster) => {
+      await cluster.addBroker()
+    })
   }
 
   /**

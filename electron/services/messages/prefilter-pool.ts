@@ -124,7 +124,7 @@ export class PrefilterPool {
   sendRequests(): void {
     if (this.#threads.length === 0) return
     const cursors = this.#options.listCursors().filter(({ isReading }) => isReading)
-    for (let emptyCount = 0; emptyCount < cursors.length; ) {
+    for (let emptyCount = 0; emptyCount < cursors.length;) {
       const thread = this.#threads.reduce((best, each) =>
         each.requests.length < best.requests.length ? each : best,
       )

@@ -1,5 +1,4 @@
 /** Measures how far a scan has come, in each topic and in all. */
-import { groupBy } from '#broker/base/group-by'
 import { type Caveat, incomplete, mergeCaveats, withSubject } from '#contract/caveat'
 import { spanAll } from '#contract/logic/records/offset-set'
 import type { ScanRange } from '#contract/messages'
@@ -94,7 +93,7 @@ export function remainingRanges({ input, run, plan }: TopicRun): ScanRange[] {
   const openPartitions = new Map(cursors.map((cursor) => [cursor.partition, cursor]))
   const ranges = [...cursors.flatMap(({ remainingRange }) => remainingRange ?? []), ...plan.deferredRanges]
   // The unread part of a cursor and the part beyond `readLimit` are adjacent.
-  const rest = [...groupBy(ranges, ({ partition }) => partition)].flatMap(
+  const rest = [...Map.groupBy(ranges, ({ partition }) => partition)].flatMap(
     ([partition, parts]) =>
       openPartitions.get(partition)?.readAhead.listMissing({ partition, ...spanAll(parts) }) ?? parts,
   )

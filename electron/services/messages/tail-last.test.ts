@@ -59,7 +59,7 @@ it.each(listSeeds(8))('gives each record of a time range once, in any pages (see
     ...(random.below(3) === 0 && { filters: [createSearchFilter('@')] }),
   }
   const found: string[] = []
-  for (let ranges: unknown; ; ) {
+  for (let ranges: unknown; ;) {
     const { ids, progress, done } = await read({ ...input, ranges })
     found.push(...ids)
     expect(progress?.caveats.some(({ code }) => code === 'late')).toBe(

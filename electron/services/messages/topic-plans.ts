@@ -1,7 +1,6 @@
 /** Plans each topic of a scan. The plans start in one turn of the event loop, so they share their requests. */
 
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import { SilentBrokerError } from '#broker/client/failures'
 import { AppError } from '#contract/errors'
 import { namesTopics } from '#contract/logic/records/scan-topics'
@@ -84,7 +83,7 @@ async function planEach(options: PlanOptions<TopicsScan>): Promise<TopicPlan[]> 
 
 function splitInput(scan: TopicsScan): TopicInput[] {
   const { topics, namesTopics: _, ranges, readLimit, ...shared } = scan
-  const rangesByTopic = groupBy(ranges ?? [], ({ topic = topics[0]?.topic }) => topic)
+  const rangesByTopic = Map.groupBy(ranges ?? [], ({ topic = topics[0]?.topic }) => topic)
   // A continued tail also tries the topics that it could not read before.
   const noRanges = ranges === undefined || (scan.from.type === 'live' && ranges.length > 0) ? undefined : []
   return [...new Map(topics.map((entry) => [entry.topic, entry])).values()]

@@ -3,7 +3,6 @@
  * itself. It performs no I/O.
  */
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import { combineValues, resolveMetricDefinition } from '#contract/metric-catalog'
 import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/metrics'
 import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'
@@ -181,7 +180,7 @@ function aggregateByScope(metric: string, samples: readonly Sample[]): readonly 
   const definition = resolveMetricDefinition(metric)
   // The samples of the admin API already have the scope of their metric.
   if (definition?.scope !== 'cluster' || definition.source === undefined) return samples
-  return [...groupBy(samples, ({ item }) => item)].map(([item, nodeSamples]) => ({
+  return [...Map.groupBy(samples, ({ item }) => item)].map(([item, nodeSamples]) => ({
     metric,
     node: '',
     item,

@@ -1,6 +1,5 @@
 /** Checks alert rules, stores the alert history, and sends notifications. */
 
-import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { AlertRule } from '#contract/metrics'
@@ -94,7 +93,7 @@ export class AlertManager {
     const { rules, webhook } = this.#options.settings.get(id)
     const changes = checker.check(rules, samples, timeMs)
     const keyOf = (alert: AlertChange) => `${alert.ruleId} ${alert.endedAtMs === null} ${alert.endReason}`
-    for (const alerts of groupBy(changes, keyOf).values())
+    for (const alerts of Map.groupBy(changes, keyOf).values())
       this.#announce(
         id,
         alerts,

@@ -1,6 +1,5 @@
 /** Finds schema ids that mean something else on the target. A mirror copies them as they are. */
 
-import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { compareSchemaIds, readRegistrySettings, sampleSchemaIds } from '#broker/ecosystem/connect/index'
 import type { MirrorStatus } from '#contract/mirror'
@@ -57,7 +56,7 @@ export async function checkSchemaIds(
 
 /** For example `schema ids 4, 5 of payments and 6 of orders`. */
 function describeIds(uses: readonly { readonly id: number; readonly topic: string }[]): string {
-  const parts = [...groupBy(uses.slice(0, MAX_NAMED_IDS), ({ topic }) => topic)].map(
+  const parts = [...Map.groupBy(uses.slice(0, MAX_NAMED_IDS), ({ topic }) => topic)].map(
     ([topic, topicUses]) => `${topicUses.map(({ id }) => id).join(', ')} of ${topic}`,
   )
   if (uses.length > MAX_NAMED_IDS) parts.push(`${uses.length - MAX_NAMED_IDS} more`)

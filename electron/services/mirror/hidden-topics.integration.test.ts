@@ -58,7 +58,9 @@ async function readLast<Item>(items: AsyncIterable<Item>): Promise<Item | undefi
 }
 
 beforeAll(async () => {
-  listeners = resources.adopt(await startLoupeListeners(), async (each) => void (await each.stop()))
+  listeners = resources.adopt(await startLoupeListeners(), async (each) => {
+    await each.stop()
+  })
   const owner = resources.adopt(await fillCluster(listeners), (each) => each.close())
   await grant(owner, 'dev', [
     ...TEAM_RULES,

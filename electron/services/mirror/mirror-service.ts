@@ -174,7 +174,7 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
     status: async (input, context) => {
       const { mirror, call, isLoupe, findings: ofConnectors } = await openMirror(dependencies, input, context)
       const [status, details] = await Promise.all([
-        (await thread.client()).mirrors.status(call, context),
+        thread.client().then(({ mirrors }) => mirrors.status(call, context)),
         isLoupe ? services().connect.describe({ ...input, connector: mirror.connector }, context) : null,
       ])
       const gaps = (details?.tasks ?? []).flatMap(({ log }) =>
@@ -300,7 +300,7 @@ async function planMirror(
     syncsGroupOffsets: input.syncsGroupOffsets,
   }
   const [inspection, own, others] = await Promise.all([
-    (await thread.client()).mirrors.inspect(call, context),
+    thread.client().then(({ mirrors }) => mirrors.inspect(call, context)),
     listMirrors(dependencies, { connectionId, connectUrl }, context),
     listOtherMirrors(dependencies, input, context),
   ])

@@ -1,5 +1,4 @@
 /** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
-import { groupBy } from '#broker/base/group-by'
 import { SECOND_MS } from '#broker/base/units'
 import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
 import { type ClusterAddress, formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
@@ -97,7 +96,7 @@ function shareGroupArguments({
 
 /** Returns `--topic orders` for a whole topic, or `--topic orders:0,2` for some of its partitions. */
 function scopeArguments(partitions: readonly PlannedOffset[], flag: string): readonly string[] {
-  const byTopic = groupBy(partitions, ({ topic }) => topic)
+  const byTopic = Map.groupBy(partitions, ({ topic }) => topic)
   return [...byTopic].flatMap(([topic, topicPartitions]) => {
     const selectedPartitions = topicPartitions.filter(({ isSelected }) => isSelected)
     if (selectedPartitions.length === 0) return []

@@ -6,7 +6,6 @@
 import { type KafkaClient, KafkaError } from '#broker'
 import { countOf } from '#broker/base/count-of'
 import { formatNames } from '#broker/base/format-names'
-import { groupBy } from '#broker/base/group-by'
 import type { Int64 } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import { openEnvelope } from '#broker/base/paths/wrappers'
@@ -75,9 +74,9 @@ export async function checkLetters(
   const views: Letter[][] = []
   for await (const raw of rawLetters) views.push(await readLetter(raw, { ...check, keys, values }))
   const keyed = views.flat().flatMap(({ key, ...letter }) => (key === null ? [] : { ...letter, key }))
-  const topics = [...groupBy(keyed, ({ topic }) => topic)]
+  const topics = [...Map.groupBy(keyed, ({ topic }) => topic)]
   const searches = await inParallel(topics, MAX_PARALLEL_TOPICS, (topic) => checkTopic(...topic, check))
-  const findingsByLetter = groupBy(
+  const findingsByLetter = Map.groupBy(
     searches.flatMap((search) => search.findings),
     positionKey,
   )

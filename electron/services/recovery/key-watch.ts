@@ -3,7 +3,6 @@
  * search and a write. Each call of `readArrivals` reads only what the topics have received since the search before it.
  */
 import { KafkaError } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { SendBackPlan } from '#contract/recovery'
@@ -63,8 +62,8 @@ export class KeyWatch {
 
   constructor(topics: readonly WatchedTopic[], held: SendBackPlan['held']) {
     this.#topics = topics
-    this.#heldByPlace = groupBy(held, positionKey)
-    this.#heldByAllowance = new Map(groupBy(held, ({ allowance }) => allowance))
+    this.#heldByPlace = Map.groupBy(held, positionKey)
+    this.#heldByAllowance = new Map(Map.groupBy(held, ({ allowance }) => allowance))
     this.#waitingStates = new Set(
       topics.flatMap(({ letters }) => letters.filter(({ isState }) => isState).map(positionKey)),
     )

@@ -1,7 +1,6 @@
 /** Applies the write plans of their targets to dead letters. Only a value that the user has edited gets other bytes. */
 import type { KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import type { Int64 } from '#broker/base/int64'
 import { findEnvelope } from '#broker/base/paths/wrappers'
 import { advice, type Caveat } from '#contract/caveat'
@@ -123,7 +122,7 @@ export class LetterFitter {
 
   /** Sets the partitions. A tombstone also gets its further places. @throws the errors of `KeyFollower.place`. */
   async place(records: readonly RestoredRecord[]): Promise<void> {
-    for (const [topic, ofTopic] of groupBy(records, (record) => record.topic)) {
+    for (const [topic, ofTopic] of Map.groupBy(records, (record) => record.topic)) {
       const follower = this.#followerOf(topic)
       const { isEmpty, isBlind } = follower.fitter.plan
       const tombstones = ofTopic.flatMap((record) => {

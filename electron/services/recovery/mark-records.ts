@@ -2,7 +2,6 @@
  * Marks the records that do not decode, or that differ from their neighbours. The group has processed the records before its
  * commit, so they are the better model: what one of them has is no difference, and all later records may be broken.
  */
-import { groupBy } from '#broker/base/group-by'
 import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/base/paths/json-outline'
 import type { PayloadPreview } from '#contract/messages'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
@@ -140,7 +139,7 @@ function createFieldComparison(
     )
   const compareWithAll = compareAll(before, after)
   const comparisons = new Map(
-    [...groupBy(after, kindOf)].map(([kind, later]) => {
+    [...Map.groupBy(after, kindOf)].map(([kind, later]) => {
       const own = before.filter((outline) => kindOf(outline) === kind)
       const compareShape =
         label !== undefined && own.length >= MIN_KIND_RECORDS ? compareAll(own, later) : compareWithAll
@@ -164,7 +163,7 @@ function findKindLabel(model: readonly Outline[]): string | undefined {
     ).length
   const sharedCount = countSharedFields(model)
   const candidates = [...(model[0]?.labels.keys() ?? [])].flatMap((label) => {
-    const kinds = groupBy(model, ({ labels }) => labels.get(label))
+    const kinds = Map.groupBy(model, ({ labels }) => labels.get(label))
     if (kinds.size > MAX_KINDS || kinds.has(undefined)) return []
     // A few records share fields by chance.
     const gains = [...kinds.values()].map((records) =>

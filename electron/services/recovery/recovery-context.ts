@@ -1,6 +1,5 @@
 /** What the parts of the `recovery` service share: their dependencies, and reading records. */
 import type { Clock } from '#broker/base/clock'
-import { groupBy } from '#broker/base/group-by'
 import { int64FromJson } from '#broker/base/int64'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
@@ -61,7 +60,7 @@ export function scanLetters(
   { connectionId, topic, records }: Pick<InputOf<'planSendBack'>, 'connectionId' | 'topic' | 'records'>,
   signal: AbortSignal,
 ) {
-  const ranges = [...groupBy(records, ({ partition }) => partition)].map(([partition, requests]) => {
+  const ranges = [...Map.groupBy(records, ({ partition }) => partition)].map(([partition, requests]) => {
     const offsets = requests.map(({ offset }) => offset).sort((a, b) => a - b)
     return { partition, from: offsets[0] ?? 0, to: (offsets.at(-1) ?? 0) + 1 }
   })

@@ -5,7 +5,6 @@
 
 import { KafkaError } from '#broker'
 import { countOf } from '#broker/base/count-of'
-import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { raceAbort } from '#broker/base/race-abort'
 import { KIB } from '#broker/base/units'
@@ -246,7 +245,7 @@ async function sendInOrder(deliveries: readonly Delivery[], send: (delivery: Del
 }
 
 function describeHeld(held: ReturnType<KeyWatch['leaveOutHeld']>): Caveat[] {
-  return [...groupBy(held, ({ allowance }) => allowance)].map(([allowance, { length }]) =>
+  return [...Map.groupBy(held, ({ allowance }) => allowance)].map(([allowance, { length }]) =>
     allowance === 'outdated'
       ? advice(`Loupe has left out ${countOf(length, 'outdated letter')}.`)
       : incomplete(

@@ -2,7 +2,6 @@
  * Checks a draft (a schema that the user is editing) against all versions of a subject, for all compatibility levels.
  */
 
-import { groupBy } from '#broker/base/group-by'
 import {
   checkCompatibility,
   describeTypeChange,
@@ -47,7 +46,7 @@ export function checkCompatibilityLevels(
     ]
     // A changed keyword has the same warning in both directions.
     const warnings = [
-      ...groupBy(risks, ({ version, path, message }) => `${version} ${path} ${message}`).values(),
+      ...Map.groupBy(risks, ({ version, path, message }) => `${version} ${path} ${message}`).values(),
     ].flatMap((equalRisks) => equalRisks.slice(0, 1))
     return {
       level,

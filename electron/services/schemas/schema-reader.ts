@@ -3,7 +3,6 @@
 import { distance as editDistance } from 'fastest-levenshtein'
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import { askVerdict } from '#broker/registry-client/ask-verdict'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import {
@@ -165,7 +164,7 @@ async function numberDrafts(
   signal: AbortSignal,
 ): Promise<PendingSchemas> {
   const pending = new Map<string, SchemaText>()
-  for (const [subject, ownDrafts] of groupBy(drafts, (draft) => draft.subject)) {
+  for (const [subject, ownDrafts] of Map.groupBy(drafts, (draft) => draft.subject)) {
     let version = (await reader.versionNumbers(subject, { withDeleted: true, signal })).at(-1) ?? 0
     for (const { schema } of ownDrafts)
       pending.set(toVersionKey({ subject, version: ++version }), inContextOf(subject, schema))

@@ -12,7 +12,7 @@ export function createSettingsService(store: SettingsStore): AppServices['settin
     get: async () => store.value,
     update: async (change) => {
       try {
-        if (change.maskingRules !== undefined) void new Masker(change.maskingRules)
+        if (change.maskingRules !== undefined) new Masker(change.maskingRules)
       } catch (cause) {
         throw new AppError('invalid-input', describeError(cause), { cause })
       }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { emptyShape } from '#broker/serde/json-text/shape'
 import { pickSeed } from '#broker/testing/case-counts'
@@ -36,9 +36,9 @@ describe('JsonScanner', () => {
     )
   })
 
-  it('accepts a randomly mutated object if and only if `JSON.parse` accepts it', () => {
+  it('accepts a randomly mutated object if and only if `JSON.parse` accepts it', async () => {
     const replacementCharacters = fc.constantFrom('', ...Array.from('{}[]",:\\-+.e0 \n'))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.json({ maxDepth: 2 }),
         fc.nat(),

@@ -38,7 +38,10 @@ export function findMaskedUses(root: SyntaxNode, maskedPaths: readonly (readonly
   }
   const found: Record<Use, SyntaxNode[]> = { shown: [], compared: [], read: [] }
   const visit = (node: SyntaxNode, use: Use): void => {
-    if (isAccess(node)) return void (isMasked(node) && found[use].push(node))
+    if (isAccess(node)) {
+      if (isMasked(node)) found[use].push(node)
+      return
+    }
     const uses = listUses(node, use, isMasked)
     for (const child of childrenOf(node)) visitPart(child, uses)
   }

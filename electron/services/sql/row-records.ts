@@ -2,7 +2,6 @@
 
 import { isUtf8 } from 'node:buffer'
 import type { ProducerRecord } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { jsonStringsOr } from '#broker/base/paths/json-tokens'
 import { quoteValue } from '#broker/base/quoted-text'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
@@ -162,7 +161,7 @@ export class RowRecords {
         value: value.kind === 'null' ? null : (this.#readHex(text) ?? Buffer.from(text)),
       }
     })
-    return [...groupBy(entries, ({ key }) => key).values()].flatMap((group) => [
+    return [...Map.groupBy(entries, ({ key }) => key).values()].flatMap((group) => [
       ...group.slice(1),
       ...group.slice(0, 1),
     ])

@@ -1,7 +1,6 @@
 /** Finds the group with the highest lag on each topic. */
 
 import type { Clock } from '#broker/base/clock'
-import { groupBy } from '#broker/base/group-by'
 import { type Caveat, explainCaveats } from '#contract/caveat'
 import { numberOf, withDoubt } from '#contract/figure'
 import type { TopicLag } from '#contract/topics'
@@ -35,7 +34,7 @@ export async function readTopicLags(
   const readers = checkedGroups.flatMap(({ groupId, groupType }) => {
     const committed = (groupOffsets.get(groupId)?.offsets ?? []).filter(({ offset }) => offset !== null)
     const group = { kind: isShareType(groupType) ? 'share' : 'classic', state: '', members: [] } as const
-    return [...groupBy(committed, ({ topic }) => topic)].map(([topic, offsets]) => ({
+    return [...Map.groupBy(committed, ({ topic }) => topic)].map(([topic, offsets]) => ({
       topic,
       groupId,
       group,
@@ -58,7 +57,7 @@ function isShareType(groupType: string): boolean {
 
 /** Returns one entry for each topic, with the highest known lag. A lag that is not exact could be the higher one. */
 export function highestLagPerTopic(lags: readonly GroupLag[]): TopicLag[] {
-  return [...groupBy(lags, ({ topic }) => topic).values()].map((rows) => {
+  return [...Map.groupBy(lags, ({ topic }) => topic).values()].map((rows) => {
     const highest = rows.reduce((a, b) => ((numberOf(b.lag) ?? -1) > (numberOf(a.lag) ?? -1) ? b : a))
     const [reason = null] = rows.flatMap(({ lag }) => (lag.kind === 'exact' ? [] : lag.reason))
     return { ...highest, groupCount: rows.length, lag: withDoubt(highest.lag, 'atLeast', reason) }

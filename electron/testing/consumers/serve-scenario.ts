@@ -1,5 +1,4 @@
 /** Answers Loupe's requests from a scenario, over Kafka's protocol. */
-import { groupBy } from '#broker/base/group-by'
 import { topicIdFromName } from '#broker/client/testing/client-fixture'
 import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
 import { FakeBroker } from '#broker/testing/fake-broker'
@@ -44,7 +43,7 @@ function serveLogs(
   const findLog = (topic: string, partition: number) =>
     scenario.logs.find((log) => log.topic === topic && log.partition === partition && log.hasLeader)
   broker.on(metadata, (request) => {
-    const logsByTopic = groupBy(
+    const logsByTopic = Map.groupBy(
       [...scenario.logs, ...(scenario.hasReadablePast ? [OFFSETS_PARTITION] : [])],
       ({ topic }) => topic,
     )
@@ -232,7 +231,7 @@ function serveGroups(broker: FakeBroker, scenario: Scenario): void {
     groups: select(groups.map(({ groupId }) => groupId)).map(({ groupId, commits }) => ({
       groupId,
       errorCode: loadingCode(),
-      topics: [...groupBy([...commits], ([{ topic }]) => topic)].map(([name, rows]) => ({
+      topics: [...Map.groupBy([...commits], ([{ topic }]) => topic)].map(([name, rows]) => ({
         name,
         topicId: topicIdFromName(name),
         partitions: rows.map(([{ partition }, committedOffset]) => ({
@@ -257,7 +256,7 @@ function identify({ id }: SimulatedConsumer) {
 }
 
 function listAssigned({ positions }: SimulatedConsumer) {
-  return [...groupBy([...positions.keys()], ({ topic }) => topic)].map(([topic, logs]) => ({
+  return [...Map.groupBy([...positions.keys()], ({ topic }) => topic)].map(([topic, logs]) => ({
     topic,
     partitions: logs.map(({ partition }) => partition),
   }))

@@ -80,7 +80,7 @@ export class SimulatedConsumer {
     const { recordsPerSecond, readsCommitted, atBadRecord } = this.#settings
     this.#credit = (this.#credit % 1) + recordsPerSecond
     let badLog: SimulatedLog | null = null
-    for (let hasWork = true; hasWork && this.#credit >= 1; ) {
+    for (let hasWork = true; hasWork && this.#credit >= 1;) {
       hasWork = this.#fetched.length > 0
       if (!hasWork) {
         const logs = [...this.positions].filter(([log]) => log.hasLeader)

@@ -127,7 +127,7 @@ async function readTopics(names: readonly string[]): Promise<RealData['topics']>
     ),
   )
   const toText = (bytes: Buffer | null) => bytes?.toString('base64') ?? null
-  for (let isSilent = false; !isSilent; ) {
+  for (let isSilent = false; !isSilent;) {
     const records = await consumer.poll({ maxWaitMs: SILENCE_MS })
     isSilent = records.length === 0
     for (const { topic, partition, timestampMs, key, value, headers } of records)

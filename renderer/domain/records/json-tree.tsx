@@ -74,7 +74,7 @@ function hasChildren(text: string, { type, start, end }: JsonSpan): boolean {
 function chooseUnfolded(text: string, root: JsonSpan): ReadonlySet<number> {
   const starts = new Set<number>()
   let lineCount = 0
-  for (let level = [root]; level.length > 0; ) {
+  for (let level = [root]; level.length > 0;) {
     level = level
       .toSorted((left, right) => left.end - left.start - (right.end - right.start))
       .flatMap((node) => {

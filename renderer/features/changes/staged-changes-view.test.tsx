@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { deferred } from '#broker/base/deferred'
 import type { ChangePreview, ClusterChange } from '#contract/changes'
 import { StagedChangesProvider } from '../../domain/changes/staged-changes-context.tsx'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
@@ -23,7 +22,7 @@ const PREVIEW: ChangePreview = {
 }
 
 it('cannot apply the previous version of a change while the preview of the edited one loads', async () => {
-  const edit = deferred<void>()
+  const edit = Promise.withResolvers<void>()
   const previews = [Promise.resolve([PREVIEW])]
   const view = (
     <StagedChangesProvider>
@@ -36,9 +35,9 @@ it('cannot apply the previous version of a change while the preview of the edite
         yield addPartitions(20)
         await edit.promise
         yield addPartitions(2)
-        await deferred().promise
+        await Promise.withResolvers().promise
       },
-      preview: () => previews.shift() ?? deferred<ChangePreview[]>().promise,
+      preview: () => previews.shift() ?? Promise.withResolvers<ChangePreview[]>().promise,
     },
   })
   const button = screen.getByRole('button', { name: 'Apply 1' })

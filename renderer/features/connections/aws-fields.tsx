@@ -3,9 +3,7 @@ import { TextField } from '../../ui/text-field.tsx'
 import { type FieldGroupProps, SecretField } from './secret-field.tsx'
 
 type AwsSetting =
-  | 'region'
-  | 'username'
-  | `aws${'Profile' | 'RoleArn' | 'RoleSessionName' | 'ExternalId' | 'StsRegion'}`
+  'region' | 'username' | `aws${'Profile' | 'RoleArn' | 'RoleSessionName' | 'ExternalId' | 'StsRegion'}`
 
 /** The fields of AWS_MSK_IAM. A profile hides the access key, which it replaces. */
 export function AwsFields(props: FieldGroupProps) {

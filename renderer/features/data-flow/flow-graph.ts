@@ -1,6 +1,5 @@
 /** Selects the part of the flow that the page shows. Every walk visits a node once, so cycles are safe. */
 
-import { groupBy } from '#broker/base/group-by'
 import { type Figure, numberOf, sumFigures } from '#contract/figure'
 import type { FlowEdge, FlowNode } from '#contract/flow'
 import { matchesFilter } from '#contract/logic/text/list-filter'
@@ -43,7 +42,7 @@ export function rankTopics({
   nodes,
   edges,
 }: FlowGraph): { readonly node: GraphNode; readonly lag: number }[] {
-  const [reads, writes] = [groupBy(edges, ({ from }) => from), groupBy(edges, ({ to }) => to)]
+  const [reads, writes] = [Map.groupBy(edges, ({ from }) => from), Map.groupBy(edges, ({ to }) => to)]
   return nodes
     .filter(({ kind }) => kind === 'topic')
     .map((node) => ({
@@ -75,7 +74,7 @@ export function keepAround(graph: FlowGraph, ids: readonly string[], maxHops: nu
 /** Returns a function that finds the nodes within some edges of the given ones, including these. */
 export function createWalker({ edges }: FlowGraph, direction: 'upstream' | 'downstream') {
   const [near, far] = direction === 'upstream' ? (['to', 'from'] as const) : (['from', 'to'] as const)
-  const edgesByNode = groupBy(edges, (edge) => edge[near])
+  const edgesByNode = Map.groupBy(edges, (edge) => edge[near])
   return (ids: readonly string[], maxHops = Number.POSITIVE_INFINITY): ReadonlyMap<string, number> => {
     const hopsById = new Map(ids.map((id) => [id, 0]))
     // The loop also visits the entries that it adds.

@@ -1,4 +1,3 @@
-import { groupBy } from '#broker/base/group-by'
 import type { FlowNodeKind } from '#contract/flow'
 import { plural } from '#contract/logic/text/format-number'
 import { StateDot } from '../../ui/badge.tsx'
@@ -25,9 +24,9 @@ export function FlowSummary(props: {
   readonly onReveal: (node: GraphNode) => void
 }) {
   const { nodes, selectedId, onReveal } = props
-  const byKind = groupBy(nodes, ({ kind }) => kind)
+  const byKind = Map.groupBy(nodes, ({ kind }) => kind)
   const problems = [
-    ...groupBy(
+    ...Map.groupBy(
       nodes.filter(({ problem }) => problem),
       ({ kind, problem }) => `${problem?.tone} ${kind} ${problem?.label}`,
     ),

@@ -1,6 +1,5 @@
 /** Makes a large flow small enough to read: folds nodes by the start of their names, and leaves out what still does not fit. */
 
-import { groupBy } from '#broker/base/group-by'
 import type { FlowEdge } from '#contract/flow'
 import { plural } from '#contract/logic/text/format-number'
 import { edgeKey, type FlowGraph, type GraphNode, keepNodes, sumEdgeLags, sumKnown } from './flow-graph.ts'
@@ -51,7 +50,7 @@ function chooseFolds(nodes: readonly GraphNode[], { pinnedIds, searchText }: Fol
   let best = { folds: [] as Fold[], nodeCount: nodes.length } // the cast only names the type of the items
   for (let depth = MAX_PREFIX_SEGMENTS; depth > 0 && best.nodeCount > MAX_UNFOLDED_NODES; depth -= 1) {
     const prefixOf = (node: GraphNode) => prefixesOf.get(node)?.slice(0, depth).at(-1) ?? ''
-    const folds = [...groupBy(foldable, (node) => `${node.kind}:${prefixOf(node)}`).values()].flatMap(
+    const folds = [...Map.groupBy(foldable, (node) => `${node.kind}:${prefixOf(node)}`).values()].flatMap(
       (members) => {
         const prefix = members[0] === undefined ? '' : prefixOf(members[0])
         return prefix !== '' && members.length >= MIN_FOLD_MEMBERS ? [{ prefix, members }] : []
@@ -81,7 +80,7 @@ function mergeNodes(graph: FlowGraph, folds: readonly Fold[]): FlowGraph {
     from: foldIdOf.get(edge.from) ?? edge.from,
     to: foldIdOf.get(edge.to) ?? edge.to,
   }))
-  const edges = [...groupBy(moved, edgeKey).values()].flatMap((same): FlowEdge[] =>
+  const edges = [...Map.groupBy(moved, edgeKey).values()].flatMap((same): FlowEdge[] =>
     same.slice(0, 1).map((edge) => ({
       ...edge,
       recordsPerSec: sumKnown(same.map(({ recordsPerSec }) => recordsPerSec)),
@@ -115,8 +114,8 @@ function toFoldNode({ prefix, members }: Fold): GraphNode[] {
 function keepImportant(graph: FlowGraph, pinnedIds: ReadonlySet<string>): FlowGraph {
   const rank = ({ id, problem, kind }: GraphNode) =>
     pinnedIds.has(id) ? 0 : problem ? 1 : kind === 'unknown' ? 4 : kind === 'topic' ? 3 : 2
-  const incoming = groupBy(graph.edges, ({ to }) => to)
-  const outgoing = groupBy(graph.edges, ({ from }) => from)
+  const incoming = Map.groupBy(graph.edges, ({ to }) => to)
+  const outgoing = Map.groupBy(graph.edges, ({ from }) => from)
   const ranked = graph.nodes.toSorted((a, b) => rank(a) - rank(b))
   const ids = new Set([
     ...ranked.filter((node) => rank(node) <= 1).map(({ id }) => id),

@@ -1,6 +1,5 @@
 /** Turns a layout into pixels: the columns spread over the available width. */
 
-import { groupBy } from '#broker/base/group-by'
 import type { FlowEdge } from '#contract/flow'
 import { edgeKey, type GraphNode } from './flow-graph.ts'
 import { MAX_LABELLED_PORTS } from './layout.ts'
@@ -67,8 +66,8 @@ export function placeGraph({ graph, layout }: LaidOutGraph, availableWidth: numb
     }
   })
   const nodeById = new Map(nodes.map((placed) => [placed.node.id, placed]))
-  const incoming = groupBy(graph.edges, ({ to }) => to)
-  const outgoing = groupBy(graph.edges, ({ from }) => from)
+  const incoming = Map.groupBy(graph.edges, ({ to }) => to)
+  const outgoing = Map.groupBy(graph.edges, ({ from }) => from)
   const edges = graph.edges.flatMap((edge, index): PlacedEdge[] => {
     const [from, to, route] = [nodeById.get(edge.from), nodeById.get(edge.to), layout.edges[index]]
     if (from === undefined || to === undefined || route === undefined) return []
@@ -90,7 +89,7 @@ export function placeGraph({ graph, layout }: LaidOutGraph, availableWidth: numb
     const path = `M${startX} ${startY}${middle}H${end.x - 5}`
     return [{ key: edgeKey(edge), edge, target: to.node, path, isBackward: route.isBackward, end, label }]
   })
-  const captions = [...groupBy(nodes, ({ column }) => column)].map(([column, members]) => ({
+  const captions = [...Map.groupBy(nodes, ({ column }) => column)].map(([column, members]) => ({
     left: leftOf(column),
     text: captionOf(column, members),
   }))

@@ -1,7 +1,6 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
-import { groupBy } from '#broker/base/group-by'
 import type { AppClient } from '#contract'
 import { type Caveat, mergeCaveats } from '#contract/caveat'
 import { AppError, type Choice, listChoices } from '#contract/errors'
@@ -122,7 +121,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
       onConfirm={submit}
     >
       <ul>
-        {[...groupBy(letters, targetOf)].map(([target, group]) => (
+        {[...Map.groupBy(letters, targetOf)].map(([target, group]) => (
           <li key={target}>
             {plural(group.length, 'record')} to{' '}
             {target === '' ? 'an unknown topic' : <b className="mono">{target}</b>}

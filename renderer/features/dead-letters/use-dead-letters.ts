@@ -1,7 +1,6 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { z } from 'zod'
-import { groupBy } from '#broker/base/group-by'
 import { mergeCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { dropListenerWords, shortenClassName } from '#contract/logic/records/stack-trace'
@@ -88,7 +87,7 @@ const withoutIds = (message: string | null) =>
 
 export function groupByCause(letters: readonly DeadLetter[]): Cause[] {
   // Without a class, the message is the cause.
-  const groups = groupBy(letters, ({ cause, message, originalTopic }) =>
+  const groups = Map.groupBy(letters, ({ cause, message, originalTopic }) =>
     JSON.stringify([cause ?? withoutIds(message), originalTopic]),
   )
   return [...groups]
@@ -104,7 +103,7 @@ export function groupByCause(letters: readonly DeadLetter[]): Cause[] {
 }
 
 function findUsualMessage(letters: readonly DeadLetter[]): Pick<Cause, 'message' | 'otherMessageCount'> {
-  const groups = [...groupBy(letters, ({ message }) => withoutIds(message)).values()]
+  const groups = [...Map.groupBy(letters, ({ message }) => withoutIds(message)).values()]
   const [usual = []] = groups.sort((left, right) => right.length - left.length)
   return { message: usual[0]?.message ?? null, otherMessageCount: letters.length - usual.length }
 }

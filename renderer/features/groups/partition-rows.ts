@@ -3,7 +3,6 @@
  * partitions.
  */
 
-import { groupBy } from '#broker/base/group-by'
 import { isObject } from '#broker/base/objects'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
@@ -134,7 +133,7 @@ function groupByTopic(partitions: readonly GroupPartition[]): Map<string, GroupP
     (left, right) =>
       (left.topic < right.topic ? -1 : left.topic > right.topic ? 1 : 0) || left.partition - right.partition,
   )
-  return groupBy(sortedPartitions, ({ topic }) => topic)
+  return Map.groupBy(sortedPartitions, ({ topic }) => topic)
 }
 
 /** Returns whether two values are equal, including their nested arrays and objects. */

@@ -41,7 +41,7 @@ export function toPortableConfig(
   isWanted: (remark: ConfigRemark) => boolean = () => true,
 ): { config: Config; fixed: ConfigRemark[]; remaining: ConfigRemark[] } {
   const fixed: ConfigRemark[] = []
-  for (let current = withCloudFormat(config); ; ) {
+  for (let current = withCloudFormat(config); ;) {
     const remaining = checkConfig(current, workerConverters)
     const next = remaining.find(
       (remark) => remark.isAboutJava && remark.fix !== undefined && isWanted(remark),

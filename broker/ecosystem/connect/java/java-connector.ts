@@ -181,7 +181,7 @@ export class JavaConnector implements ManagedConnector {
     this.#java.logListeners.add(this.#readLog)
     try {
       await session.rest.send({ method: 'PUT', path: `${this.#path}/config`, body })
-      for (let javaState: TargetState = 'STARTED'; !signal.aborted; ) {
+      for (let javaState: TargetState = 'STARTED'; !signal.aborted;) {
         const isChanging = javaState !== this.targetState
         javaState = this.targetState
         if (isChanging)

@@ -87,7 +87,9 @@ describe('Java plugins', {
       ['-XX:TieredStopAtLevel=1', '-cp', path.join(folder.findKafkaJars(), '*'), main, file],
       { stdio: 'ignore' },
     )
-    onTestFinished(async () => void (worker.kill('SIGKILL') && (await once(worker, 'exit'))))
+    onTestFinished(async () => {
+      if (worker.kill('SIGKILL')) await once(worker, 'exit')
+    })
     await expect
       .poll(() => callConnect(url, 'GET /health').then(({ status }) => status, String), SOON)
       .toBe(200)

@@ -124,11 +124,10 @@ export class RunningConnector implements ManagedConnector {
       clock,
       random: this.#parts.random,
       prepare: () => this.#prepareTask(taskId, transactionalId),
-      cleanUp: async () =>
-        void (
-          transactionalId === null ||
-          (await this.#withStore(({ client }) => client.admin.fenceProducers([transactionalId])))
-        ),
+      cleanUp: async () => {
+        if (transactionalId !== null)
+          await this.#withStore(({ client }) => client.admin.fenceProducers([transactionalId]))
+      },
       retryTimeoutMs: this.#settings?.number('errors.retry.timeout') ?? 0,
       maxDelayMs: this.#settings?.number('errors.retry.delay.max.ms') ?? 0,
       isLogged: (level) => this.#parts.logLevels.isEnabled(this.#plugin?.name ?? '', level),

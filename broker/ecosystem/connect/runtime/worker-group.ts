@@ -2,7 +2,6 @@
  * Makes sure that only one worker runs the connectors. Loupe joins the group of the Java workers with a protocol of its
  * own, so Kafka rejects whichever kind comes second. Of several Loupe workers, one is active and the others wait.
  */
-import { deferred } from '../../../base/deferred.ts'
 import { describeError } from '../../../base/logger.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import { HttpError } from '../../../http/http-error.ts'
@@ -46,7 +45,7 @@ export class WorkerGroup {
   }
 
   #run(): Promise<void> {
-    const joined = deferred<void>()
+    const joined = Promise.withResolvers<void>()
     this.#membership = this.#client
       .runGroupMember({
         groupId: this.#groupId,

@@ -1,7 +1,6 @@
 /** Passes a few real records through the converters and each transform, and writes nothing. */
 
 import { isUtf8 } from 'node:buffer'
-import { groupBy } from '../../../base/group-by.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import { Masker, type MaskerRules } from '../../../serde/masker.ts'
 import type { Data } from '../../../serde/model/schema.ts'
@@ -185,7 +184,7 @@ async function readFirstRecords(connector: SourcePlugin, { pipeline, plugin, lim
   } finally {
     cancelTimer()
   }
-  const tables = [...groupBy(records, ({ topic }) => topic).values()]
+  const tables = [...Map.groupBy(records, ({ topic }) => topic).values()]
   const shown = new Set(
     Array.from({ length: limit }, (_, index) => tables.flatMap((rows) => rows[index] ?? []))
       .flat()

@@ -23,7 +23,9 @@ export async function startMongo({ folder, driverFolder }: Record<'folder' | 'dr
     ...`--port ${port} --bind_ip 127.0.0.1 --replSet test --nounixsocket`.split(' '),
   ]
   const mongod = spawn(MONGOD ?? '', options, { stdio: 'ignore' })
-  const stop = async () => void (mongod.kill('SIGKILL') && (await once(mongod, 'exit')))
+  const stop = async () => {
+    if (mongod.kill('SIGKILL')) await once(mongod, 'exit')
+  }
   const uri = `mongodb://127.0.0.1:${port}/?directConnection=true&serverSelectionTimeoutMS=80000`
   const program = path.join(folder, 'Initiate.java')
   fs.writeFileSync(program, INITIATE)

@@ -82,7 +82,8 @@ export async function startMysql(product: 'MariaDb' | 'MySql') {
     })
     for (let waitedMs = 0; ; waitedMs += START_POLL_MS) {
       try {
-        return void (await query('SELECT 1'))
+        await query('SELECT 1')
+        return
       } catch (error) {
         if (waitedMs > START_TIMEOUT_MS || child.exitCode !== null) throw error
         await sleep(START_POLL_MS)

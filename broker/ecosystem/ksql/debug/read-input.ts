@@ -101,7 +101,7 @@ export async function* readInput(
   let sizeBytes = 0
   try {
     consumer.assign(ranges.map(({ topic, partition, from }) => ({ topic, partition, offset: from })))
-    for (let emptyCount = 0; !ranges.every(isRead); ) {
+    for (let emptyCount = 0; !ranges.every(isRead);) {
       consumer.pause(ranges.filter(isRead))
       const polled = await consumer.poll({ maxWaitMs: POLL_MS, signal })
       emptyCount = polled.length === 0 ? emptyCount + 1 : 0

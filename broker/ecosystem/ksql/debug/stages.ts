@@ -1,6 +1,5 @@
 /** Groups the steps of a plan into the stages that people see: one for each clause, and one for each repartition topic. */
 
-import { groupBy } from '../../../base/group-by.ts'
 import type { Span, StepMetrics, Topology } from '../../streams/index.ts'
 import type { Outline } from '../plan/outline.ts'
 
@@ -34,7 +33,7 @@ const KINDS: Readonly<Record<string, readonly [Stage['kind'], title: string]>> =
 
 /** Returns the stages. Each comes after its inputs. */
 export function findStages({ layout: { nodes } }: Topology, outline: Outline, sinkName: string): Stage[] {
-  const clauses = groupBy(nodes, (node) =>
+  const clauses = Map.groupBy(nodes, (node) =>
     SINK_STEPS.includes(node.name) ? '' : `${node.span?.start} ${node.span?.end}`,
   )
   const groups = [...clauses.values()].flatMap(splitAtRepartitions)

@@ -86,7 +86,7 @@ export class MemoryCluster implements EngineEnvironment {
 
   /** Lets the queries process all records that they have not seen. */
   async settle(): Promise<void> {
-    for (let isBusy = true; isBusy; ) {
+    for (let isBusy = true; isBusy;) {
       isBusy = false
       for (const running of this.#queries.values()) {
         while (!running.isPaused && running.position < this.#log.length) {

@@ -67,14 +67,7 @@ export type Lambda = Node<'lambda', { parameters: readonly string[]; body: Expre
 
 /** `<>` is read as `!=`. */
 export type ComparisonOperator =
-  | '='
-  | '!='
-  | '<'
-  | '<='
-  | '>'
-  | '>='
-  | 'IS DISTINCT FROM'
-  | 'IS NOT DISTINCT FROM'
+  '=' | '!=' | '<' | '<=' | '>' | '>=' | 'IS DISTINCT FROM' | 'IS NOT DISTINCT FROM'
 
 /** One branch of a CASE expression. */
 export type WhenClause = { readonly when: Expression; readonly result: Expression }

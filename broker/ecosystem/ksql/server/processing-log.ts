@@ -159,7 +159,7 @@ function describeDrop({ reason, timestampMs }: Parameters<DropHook>[0]): string 
 function describeCauses(error: unknown): { readonly errorMessage: string; readonly cause: string[] } {
   const toText = (each: unknown) => describeError(each).slice(0, MAX_MESSAGE_LENGTH)
   const cause: string[] = []
-  for (let each = fieldsOf(error)['cause'] ?? error; cause.length < MAX_CAUSES; ) {
+  for (let each = fieldsOf(error)['cause'] ?? error; cause.length < MAX_CAUSES;) {
     cause.push(toText(each))
     each = fieldsOf(each)['cause']
     if (each === undefined || each === null) break

@@ -38,7 +38,7 @@ export async function openPrint(
       consumer.assign(
         ranges.map(({ partition, from, to }) => ({ topic, partition, offset: fromBeginning ? from : to })),
       )
-      for (let remainingCount = limit ?? Infinity; remainingCount > 0; ) {
+      for (let remainingCount = limit ?? Infinity; remainingCount > 0;) {
         const rows: ResultRow[] = []
         for (const record of await consumer.poll({
           maxWaitMs: HEARTBEAT_MS,

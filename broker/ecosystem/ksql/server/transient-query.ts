@@ -1,6 +1,5 @@
 /** Runs the topology of a push query, or of a pull query on a stream. */
 import { ChangeNotifier } from '../../../base/change-notifier.ts'
-import { type Deferred, deferred } from '../../../base/deferred.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import { StreamsRunner } from '../../streams/index.ts'
 import { QueryMap } from '../debug/query-map.ts'
@@ -85,7 +84,7 @@ export async function runTopology(
   let hasRows = false
   async function* batches() {
     try {
-      for (let remainingCount = plan.limit ?? Infinity; remainingCount > 0; ) {
+      for (let remainingCount = plan.limit ?? Infinity; remainingCount > 0;) {
         if (runner.state === 'created' && !(await isLogMissing())) await runner.start()
         if (waiting.isEmpty && !hasEnded) await waiting.notifier.wait(runtime.clock, HEARTBEAT_MS, signal)
         if (waiting.isEmpty && hasEnded) break
@@ -127,7 +126,7 @@ export async function runTopology(
 export class WaitingRows {
   readonly notifier = new ChangeNotifier()
   readonly #rows: ResultRow[] = []
-  #room: Deferred<void> | null = null
+  #room: PromiseWithResolvers<void> | null = null
   #isClosed = false
 
   get isEmpty(): boolean {
@@ -140,7 +139,7 @@ export class WaitingRows {
 
   whenRoom(): Promise<void> | undefined {
     if (this.#isClosed || this.#rows.length < MAX_WAITING_ROWS) return undefined
-    this.#room ??= deferred()
+    this.#room ??= Promise.withResolvers()
     return this.#room.promise
   }
 

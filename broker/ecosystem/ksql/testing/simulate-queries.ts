@@ -265,7 +265,7 @@ async function readResult(
   const consumer = client.consumer({ isolation: 'readCommitted' })
   const partitions = (await client.metadata({ topics: ['RESULT'] })).topics.get('RESULT')?.partitions ?? []
   consumer.assign(partitions.map(({ partition }) => ({ topic: 'RESULT', partition, offset: 'earliest' })))
-  for (let endMs = world.nowMs + maxMs, changedAtMs = world.nowMs; world.nowMs < endMs; ) {
+  for (let endMs = world.nowMs + maxMs, changedAtMs = world.nowMs; world.nowMs < endMs;) {
     for (const { key, value } of await consumer.poll({ maxWaitMs: 200 })) {
       const id = isTable ? key?.toString('hex') : rows.size
       if (value === null) rows.delete(id)

@@ -27,14 +27,7 @@ export type SqlType =
  * - ARRAY is an array, MAP a `Map`, and STRUCT an array with the values of its fields in their order.
  */
 export type SqlValue =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | Buffer
-  | readonly SqlValue[]
-  | ReadonlyMap<SqlValue, SqlValue>
+  null | boolean | number | bigint | string | Buffer | readonly SqlValue[] | ReadonlyMap<SqlValue, SqlValue>
 
 /** The values of columns, in their order. */
 export type Row = readonly SqlValue[]

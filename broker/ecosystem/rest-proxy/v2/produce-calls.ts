@@ -114,7 +114,10 @@ async function produce(
   )
   const sending = caller.producer.sendBatch(topic.name, records, { timeoutMs: DELIVERY_TIMEOUT_MS })
   // The Bridge answers this parameter before the brokers do. Loupe waits, so that no acknowledged record is lost.
-  if (request.query.get('async') === 'true') return void (await sending)
+  if (request.query.get('async') === 'true') {
+    await sending
+    return
+  }
   const { sent, errorByIndex } = await sending.then(
     (batch) => ({ sent: batch, errorByIndex: new Map<number, Error>() }),
     (error: unknown) => {

@@ -102,7 +102,7 @@ async function* produceAll(
   }
   try {
     let reading: Promise<boolean> | null = null
-    for (let hasMore = await take(firstText); hasMore || pending.length > 0; ) {
+    for (let hasMore = await take(firstText); hasMore || pending.length > 0;) {
       if (hasMore && pending.length < MAX_PENDING_RECORDS && pendingBytes < MAX_PENDING_BYTES)
         reading ??= take()
       const event: boolean | object = await Promise.race(

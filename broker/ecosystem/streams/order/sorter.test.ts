@@ -19,7 +19,7 @@ it.each(listSeeds(100))(
       return { offset, orderMs: writer.timeMs, watermarkMs }
     })
     const processed: typeof log = []
-    for (let point: ResumePoint = { offset: 0, marks: [] }; point.offset < log.length; ) {
+    for (let point: ResumePoint = { offset: 0, marks: [] }; point.offset < log.length;) {
       const queue: { item: (typeof log)[number]; before: ResumePoint }[] = []
       const sorter = new Sorter<(typeof log)[number]>(point.marks, (item, before) =>
         queue.push({ item, before }),

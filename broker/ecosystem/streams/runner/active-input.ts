@@ -1,5 +1,4 @@
 /** One input partition of a task: the way of its records from the consumer to the task's queue, and its progress. */
-import { deferred } from '../../../base/deferred.ts'
 import type { Consumer, ConsumerBatch, TopicPartition } from '../../../client/index.ts'
 import type { Arrivals } from '../order/arrivals.ts'
 import { type Bound, findLimit, NEVER, tighten } from '../order/bounds.ts'
@@ -308,7 +307,7 @@ export class ActiveInput implements TopicPartition {
   async #prepare(records: InputRecord[]): Promise<void> {
     const { run } = this.#parts
     this.#preparingOffset = records[0]?.offset ?? null
-    const whenOver = deferred<void>()
+    const whenOver = Promise.withResolvers<void>()
     const cancelTimer = run.options.runtime.clock.after(MAX_PREPARE_WAIT_MS, whenOver.resolve)
     void run
       .waitOutOutage(() => prepareSerdes(this.queue, records))

@@ -120,7 +120,7 @@ function* encodeChunks(store: StateStore): Generator<Buffer> {
 }
 
 function decodeChunk(chunk: Buffer, store: StateStore): void {
-  for (let position = 0; position < chunk.length; ) {
+  for (let position = 0; position < chunk.length;) {
     const keyStart = position + RECORD_HEADER_BYTES
     const valueStart = keyStart + chunk.readUInt32BE(position)
     const end = valueStart + chunk.readUInt32BE(position + 4)
@@ -138,7 +138,7 @@ function decodeChunk(chunk: Buffer, store: StateStore): void {
 function* readChunks(file: DiskFile): Generator<Buffer> {
   const sizeBytes = file.sizeBytes()
   const header = Buffer.alloc(CHUNK_HEADER_BYTES)
-  for (let position = 0; file.read(header, position) === CHUNK_HEADER_BYTES; ) {
+  for (let position = 0; file.read(header, position) === CHUNK_HEADER_BYTES;) {
     position += CHUNK_HEADER_BYTES
     if (header.readUInt32BE() > sizeBytes - position) return
     const body = Buffer.allocUnsafe(header.readUInt32BE())

@@ -144,7 +144,7 @@ export class Lane {
     const candidates = createMinHeap<Candidate>(isBefore)
     for (const input of inputs) candidates.push({ input, orderMs: input.turnMs })
     let count = 0
-    for (let next = candidates.pop(); next !== undefined; ) {
+    for (let next = candidates.pop(); next !== undefined;) {
       if (!this.#tryToProcess(next, limits)) break
       count += 1
       if (next.input.queue.size === 0 || count === MAX_RECORDS_PER_READ) break

@@ -1,7 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
-import { deferred } from '../../../base/deferred.ts'
 import { KafkaClient } from '../../../client/index.ts'
 import { createClientRuntime, type RunningCluster, systemRuntime } from '../../../index.ts'
 import { createNodeDisk } from '../../../node/system/node-disk.ts'
@@ -273,7 +272,7 @@ it('starts at the latest offsets, pauses and resumes', async () => {
 it('holds a transient run back for its reader, and can still stop', async () => {
   await createTopics({ slow: 1 })
   await send('slow', ['a x'])
-  const waiting = deferred<void>()
+  const waiting = Promise.withResolvers<void>()
   const waitForReader = () => {
     waiting.resolve()
     return new Promise<void>(() => {})

@@ -5,7 +5,6 @@
 
 import { backoffMs } from '../../../base/backoff.ts'
 import { delay } from '../../../base/clock.ts'
-import { deferred } from '../../../base/deferred.ts'
 import { describeError, silentLogger } from '../../../base/logger.ts'
 import { describeOutage, waitOutOutage } from '../../../http/wait-out-outage.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
@@ -51,7 +50,7 @@ export class StreamsRunner {
   readonly #globalStores: Map<StateStore['spec'], StateStore>
   readonly #counts = new Map<string, StepCounts>()
   readonly #stopController = new AbortController()
-  readonly #whenDone = deferred<void>()
+  readonly #whenDone = Promise.withResolvers<void>()
   #state: RunState = 'created'
   #error: StreamsError | null = null
   #session: Session | null = null
@@ -283,7 +282,7 @@ export class StreamsRunner {
         name,
         `The records of ${name} cannot be put in order, because they return to the task that wrote them. On a backlog, windows and joins after it can miss records.`,
       )
-    const whenLoaded = deferred<void>()
+    const whenLoaded = Promise.withResolvers<void>()
     const globalTables = followGlobalTables(run, start.plan, () => whenLoaded.resolve()).catch(
       (error: unknown) => {
         this.#fail(error)

@@ -181,7 +181,7 @@ export class TaskSet {
     for (const lane of lanes) lane.isOutputTimed = isTimed
     this.#clocks.setTime(this.tasks)
     this.#isProgressing = false
-    for (let idleCount = 0; idleCount < lanes.length && clock.monotonicMs() < deadlineMs; ) {
+    for (let idleCount = 0; idleCount < lanes.length && clock.monotonicMs() < deadlineMs;) {
       this.#turn += 1
       const lane = lanes[this.#turn % lanes.length]
       const hasProcessed = lane !== undefined && (await this.#runLane(lane, batchByInput, deadlineMs))

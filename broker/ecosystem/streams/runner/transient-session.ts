@@ -1,4 +1,3 @@
-import { deferred } from '../../../base/deferred.ts'
 import type { Consumer } from '../../../client/index.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { TopicOutput, TopicRef } from '../task/task-context.ts'
@@ -133,7 +132,7 @@ export class TransientSession implements Session {
 }
 
 async function waitUnlessAborted(promise: Promise<void>, signal: AbortSignal): Promise<void> {
-  const whenAborted = deferred<void>()
+  const whenAborted = Promise.withResolvers<void>()
   const onAbort = () => whenAborted.resolve()
   signal.addEventListener('abort', onAbort)
   try {

@@ -16,7 +16,7 @@ export function readBatches(
   range: { readonly from: number; readonly to: number },
 ): StoredBatch[] {
   const batches: StoredBatch[] = []
-  for (let fetchOffset = Math.max(range.from, log.tiers.localStartOffset); fetchOffset < range.to; ) {
+  for (let fetchOffset = Math.max(range.from, log.tiers.localStartOffset); fetchOffset < range.to;) {
     const { records } = log.read({
       fetchOffset,
       maxBytes: READ_BYTES,

@@ -22,7 +22,7 @@ export function transactionWorkload(cluster: SimulatedCluster): Workload {
     const producer = client.transactionalProducer({ transactionalId: owner.machine.host, ...TIMEOUTS })
     const send = async (value: string): Promise<void> =>
       checkAcknowledged(cluster, await producer.send(createEvent(dice, value)), value)
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       await producer.begin()
       const values = Array.from(
         { length: 2 + dice.below(3) },

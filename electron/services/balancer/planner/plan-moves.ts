@@ -6,7 +6,6 @@
 
 import { countOf } from '#broker/base/count-of'
 import { formatNames } from '#broker/base/format-names'
-import { groupBy } from '#broker/base/group-by'
 import {
   type BalancePlan,
   type BalanceRequest,
@@ -50,7 +49,7 @@ export function planMoves(facts: ClusterFacts, request: BalanceRequest): Balance
     )
   }
   const moves = orderMoves(placement.partitions.flatMap(toMove))
-  for (const [reason, items] of groupBy(refusals, (refusal) => refusal.reason))
+  for (const [reason, items] of Map.groupBy(refusals, (refusal) => refusal.reason))
     problems.push(`${describePartitions(items.map(({ name }) => name))} ${reason}.`)
   if (moves.length > MAX_MOVES)
     problems.push(
@@ -91,7 +90,7 @@ function describePartialSizes(partitionCount: number, loads: readonly BrokerLoad
 }
 
 function measure({ brokers, partitions }: Placement): Map<number, BrokerLoad['before']> {
-  const led = groupBy(partitions, ({ replicas }) => replicas[0])
+  const led = Map.groupBy(partitions, ({ replicas }) => replicas[0])
   return new Map(
     brokers.map((broker) => [
       broker.id,
@@ -114,7 +113,7 @@ function toMove({ facts, replicas, reason }: Partition): Move[] {
 
 /** Takes turns among the receiving brokers, largest first, so that a wave uses the throttle of all. Leader changes come last. */
 function orderMoves(movesBySize: readonly Move[]): Move[] {
-  const queues = groupBy(movesBySize.toReversed(), (move) => addedBy(move)[0])
+  const queues = Map.groupBy(movesBySize.toReversed(), (move) => addedBy(move)[0])
   const turns = [...queues].flatMap(([id, moves]) =>
     moves.map((move, index) => ({ move, turn: id === undefined ? MAX_MOVES + index : index })),
   )

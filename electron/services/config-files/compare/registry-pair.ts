@@ -117,7 +117,7 @@ export class RegistryPair {
       return versions.flatMap(({ references }) => references.map((reference) => reference.subject))
     }
     const referencedSubjects = new Set<string>()
-    for (let referrers = subjects; referrers.length > 0; ) {
+    for (let referrers = subjects; referrers.length > 0;) {
       // The copy of a subject that cannot be read reports the same error.
       const names = await inParallel(referrers, MAX_PARALLEL_SUBJECTS, (subject) =>
         listReferenced(subject).catch(() => []),

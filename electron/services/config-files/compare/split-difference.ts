@@ -3,7 +3,6 @@
  * The change of a removal contains the additions, so it replaces their change. It does no I/O.
  */
 
-import { groupBy } from '#broker/base/group-by'
 import type { ClusterChange } from '#contract/changes'
 import type { ClusterDifference } from '#contract/config-files'
 import type { ConnectorConfig } from '#contract/connect'
@@ -145,17 +144,17 @@ function splitRole(
     return [removal]
   const wantedAcls = expandRole(wanted)
   if ([...expandRole(current).keys()].every((key) => wantedAcls.has(key))) return [difference]
-  const bindings = [...groupBy([...current.bindings, ...wanted.bindings], ({ principal }) => principal)].map(
-    ([principal, group]) => ({
-      principal,
-      patterns: Object.fromEntries(
-        NamedResourceType.options.map((type) => [
-          type,
-          [...new Set(group.flatMap(({ patterns }) => patterns[type] ?? []))],
-        ]),
-      ),
-    }),
-  )
+  const bindings = [
+    ...Map.groupBy([...current.bindings, ...wanted.bindings], ({ principal }) => principal),
+  ].map(([principal, group]) => ({
+    principal,
+    patterns: Object.fromEntries(
+      NamedResourceType.options.map((type) => [
+        type,
+        [...new Set(group.flatMap(({ patterns }) => patterns[type] ?? []))],
+      ]),
+    ),
+  }))
   const definition = { permissions: wanted.permissions, bindings }
   if (formatRole(definition) === formatRole(current)) return [removal]
   return [

@@ -68,7 +68,11 @@ await runWorker(async (_data: null, port) => {
   }
   servePort(port, exactContract, { exact })
   // A cancelled run is still deleting its incomplete file.
-  return { stop: async () => void (await Promise.all(runs)) }
+  return {
+    stop: async () => {
+      await Promise.all(runs)
+    },
+  }
 })
 
 async function read<Result>(

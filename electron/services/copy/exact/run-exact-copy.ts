@@ -60,7 +60,7 @@ export async function previewMasking(
       { startOffset: position, endOffset },
       { startOffset, endOffset: position },
     ])
-      for (let fromOffset = span.startOffset; fromOffset < span.endOffset; ) {
+      for (let fromOffset = span.startOffset; fromOffset < span.endOffset;) {
         if (share.sizeBytes <= 0 || share.recordCount <= 0) return void (isComplete = false)
         const toOffset = Math.min(span.endOffset, fromOffset + Math.max(share.recordCount, 1))
         const chunk = await log.read(reading, {
@@ -226,7 +226,7 @@ async function copyRange(planned: PlannedRange, run: Run) {
   const edges = new RangeEdges(log, range)
   const blocks = []
   let recordCount = 0
-  for (let fromOffset = range.startOffset; fromOffset < endOffset; ) {
+  for (let fromOffset = range.startOffset; fromOffset < endOffset;) {
     const chunk = await log
       .read(reading, { fromOffset, toOffset: endOffset })
       .catch(async (error: unknown) => {

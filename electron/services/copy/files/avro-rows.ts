@@ -49,7 +49,7 @@ export function openAvroRows(input: InputFile): FileRows {
     if (!sync.equals(await readAt(file, input.sizeBytes - SYNC_BYTES, SYNC_BYTES)))
       throw new PayloadError('it ends inside a block')
     let line = 0
-    for (let position = start; position < input.sizeBytes; ) {
+    for (let position = start; position < input.sizeBytes;) {
       const header = toCursor(await readAt(file, position, MAX_BLOCK_HEADER_BYTES))
       const count = Number(header.readLong())
       const sizeBytes = Number(header.readLong())
@@ -59,7 +59,7 @@ export function openAvroRows(input: InputFile): FileRows {
       if (sizeBytes < 0 || !sync.equals(block.subarray(sizeBytes))) throw new PayloadError(damage)
       const cursor = toCursor(unpack(block.subarray(0, sizeBytes), MAX_BLOCK_BYTES))
       if (count > cursor.limit + MAX_EMPTY_VALUES) throw new PayloadError(damage)
-      for (let index = 0; index < count; ) {
+      for (let index = 0; index < count;) {
         const rows: FileRow[] = []
         const chunkEnd = cursor.position + CHUNK_BYTES
         for (; index < count && rows.length < CHUNK_ROWS && cursor.position < chunkEnd; index += 1)

@@ -1,5 +1,4 @@
 /** Turns columns such as `gross.amount` into the nested fields of a schema whose names cannot contain a dot. */
-import { groupBy } from '#broker/base/group-by'
 import { ValueView } from '#broker/base/paths/value-view'
 
 interface Column {
@@ -16,7 +15,7 @@ export function nestColumns(text: string, mayBeNull: (path: readonly string[]) =
     json: source,
   }))
   const write = (group: readonly Column[], depth: number): string => {
-    const fields = [...groupBy(group, ({ path }) => path[depth] ?? '')].flatMap(([name, members]) => {
+    const fields = [...Map.groupBy(group, ({ path }) => path[depth] ?? '')].flatMap(([name, members]) => {
       // If a row also has the whole field, the schema refuses the columns with a dot by their names.
       if (members.some(({ path }) => path.length === depth + 1))
         return members.map(({ path, json }) => `${JSON.stringify(path.slice(depth).join('.'))}:${json}`)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listSeeds } from '#broker/testing/case-counts'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
@@ -104,7 +104,7 @@ describe('the output of another tool', () => {
     )
     const values = [
       Buffer.from([0, 0, 0, 0, 1, 2]),
-      ...fc.sample(fc.array(part), { seed, numRuns: 2_000 }).map((parts) => Buffer.concat(parts)),
+      ...(await fc.sample(fc.array(part), { seed, numRuns: 2_000 })).map((parts) => Buffer.concat(parts)),
     ]
     // kcat escapes control characters, and writes all other bytes as they are.
     const lines = values.map((bytes, offset) =>

@@ -57,7 +57,7 @@ async function measureLongestLine(file: string): Promise<number> {
   let [longestBytes, lineBytes] = [0, 0]
   const pieces: AsyncIterable<Buffer> = createReadStream(file, { highWaterMark: MIB })
   for await (const piece of pieces)
-    for (let start = 0; start < piece.length; ) {
+    for (let start = 0; start < piece.length;) {
       const end = piece.indexOf(0x0a, start) + 1 || piece.length
       lineBytes += end - start
       longestBytes = Math.max(longestBytes, lineBytes)

@@ -1,5 +1,5 @@
 /** Writes known values as spreadsheets save them, and checks that an import gives these values or offers the right choice. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { strToU8, zipSync } from 'fflate'
 import iconv from 'iconv-lite'
 import Papa from 'papaparse'

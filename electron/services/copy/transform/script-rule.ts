@@ -19,8 +19,8 @@ const Changes = z.object({
 
 /**
  * The code between the user's function and this thread. An integer that a double would round becomes a BigInt, and a
- * number that the function leaves in its place keeps its text, such as 12.50. Node 20 has no access to the source text
- * of JSON, so such a number passes `parse` and `stringify` as a string with a random prefix.
+ * number that the function leaves in its place keeps its text, such as 12.50. Such
+ * a number passes `parse` and `stringify` as a string with a random prefix.
  */
 const wrap = (source: string) => `((run) => {
   const { parse, stringify } = JSON

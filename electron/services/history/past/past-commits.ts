@@ -1,5 +1,4 @@
 /** Tells where a group stood at a time, from stretches of `__consumer_offsets`. What they do not prove stays unknown. */
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { listEvents, type Stretch } from './log-stretch.ts'
 
@@ -41,7 +40,7 @@ export function listCommits(stretches: readonly Stretch[], groupId: string): Com
         : [],
     ),
   )
-  return groupBy(commits, ({ key }) => key)
+  return Map.groupBy(commits, ({ key }) => key)
 }
 
 /** `commits` are those of one partition, and `currentOffset` is its commit today. Returns undefined if the log does not tell. */

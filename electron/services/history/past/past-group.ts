@@ -158,7 +158,7 @@ function chooseTimes(
 ): number[] {
   const startMs = Math.max(fromMs, log.fromMs)
   const regular: number[] = []
-  for (let ageMs = SAMPLE_INTERVAL_MS; nowMs - ageMs >= startMs; ) {
+  for (let ageMs = SAMPLE_INTERVAL_MS; nowMs - ageMs >= startMs;) {
     regular.push(nowMs - ageMs)
     ageMs += ageMs < REPLAY_MS ? SAMPLE_INTERVAL_MS : Math.min(MAX_STEP_MS, Math.round(ageMs * STEP_RATIO))
   }

@@ -6,7 +6,6 @@
 import { KafkaError, type TopicMetadata } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
-import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { DAY_MS, MINUTE_MS } from '#broker/base/units'
 import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
@@ -128,7 +127,9 @@ export class PastReader {
     const topic = (await client.metadata({ signal })).topics.get(OFFSETS_TOPIC)
     if (!mayRead(topic)) return DENIED
     const count = topic.partitions.length
-    const byPartition = groupBy(request.groups, ({ groupId }) => toKafkaPartition(hashKey(groupId), count))
+    const byPartition = Map.groupBy(request.groups, ({ groupId }) =>
+      toKafkaPartition(hashKey(groupId), count),
+    )
     const neededFromMs = snapshot.timeMs - REPLAY_MS
     const fromMs = snapshot.timeMs - DAY_MS
     const readPartition = async (

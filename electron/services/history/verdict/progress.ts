@@ -2,7 +2,6 @@
  * Remembers a group from one snapshot to the next. Kafka tells only where a group is, and a slow consumer and a stuck one
  * can be at the same place.
  */
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
 import type { GroupReading } from '../group-reading.ts'
@@ -70,7 +69,7 @@ export function trackProgress(
       .map((key) => group.ownerIds?.get(key)),
   )
   const consumers = new Map(
-    [...groupBy([...partitions.values()], ({ ownerId }) => ownerId)].map(([ownerId, own]) => [
+    [...Map.groupBy([...partitions.values()], ({ ownerId }) => ownerId)].map(([ownerId, own]) => [
       ownerId,
       trackConsumer(last?.consumers.get(ownerId) ?? IDLE_CONSUMER, own, {
         timeMs,

@@ -3,7 +3,6 @@
  * one verdict. `progress.ts` remembers the snapshots, `evidence.ts` and `hangs.ts` prove that a consumer is stuck, and
  * `verdict-rules.ts` judges each partition. `simulation.test.ts` compares the result with the truth.
  */
-import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { DAY_MS } from '#broker/base/units'
 import { numberOf, reaches } from '#contract/figure'
@@ -31,7 +30,7 @@ export function judgeGroup(
   stats: Figures,
 ): { readonly verdict: GroupVerdict; readonly partitions: PartitionVerdict[] } {
   const { progress } = group
-  const partitionsByOwner = groupBy([...progress.partitions.values()], ({ ownerId }) => ownerId)
+  const partitionsByOwner = Map.groupBy([...progress.partitions.values()], ({ ownerId }) => ownerId)
   const partitions = listFacts(group, delays)
     .map((facts): PartitionVerdict => {
       const { topic, partition, offset, nextOffset, delay } = facts

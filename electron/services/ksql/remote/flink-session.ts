@@ -83,7 +83,7 @@ export class FlinkSession {
     const operation = `${this.#path}/operations/${encodeURIComponent(operationHandle)}`
     let pauseMs = MIN_POLL_MS
     // Only the token of `nextResultUri` is used, because a proxy can serve the gateway under a prefix.
-    for (let token: string | undefined = '0'; token !== undefined; ) {
+    for (let token: string | undefined = '0'; token !== undefined;) {
       const { text } = await this.#client.send({
         path: `${operation}/result/${token}?rowFormat=JSON`,
         signal,

@@ -175,7 +175,7 @@ describe.each(listSeeds(4))('a generated topic, seed %i', (seed) => {
       }
       const rows: RecordPreview[] = []
       let scannedCount = 0
-      for (let next = input; next.ranges?.length !== 0; ) {
+      for (let next = input; next.ranges?.length !== 0;) {
         const { progress, done, ...run } = await readAll(topic, next)
         rows.push(...run.rows)
         scannedCount += progress.scannedRecords - progress.restScannedRecords

@@ -224,7 +224,9 @@ it(
       '--web.listen-address=127.0.0.1:0',
     ]
     const server = spawn(ALERTMANAGER, flags, { cwd: folder })
-    onTestFinished(async () => void (server.kill() && (await once(server, 'exit'))))
+    onTestFinished(async () => {
+      if (server.kill()) await once(server, 'exit')
+    })
     let log = ''
     server.stderr.on('data', (chunk) => (log += chunk))
     const readUrl = () => /address=(127\.0\.0\.1:[1-9]\d*)/.exec(log)?.[1]

@@ -1,5 +1,4 @@
 /** Lists the fields of schemas, and finds the differences between two versions. */
-import { groupBy } from '#broker/base/group-by'
 import type { FieldChange } from '#contract/schemas'
 import type { ResolvedSchema } from '../parse-schema.ts'
 import { listAvroFields } from './avro-fields.ts'
@@ -89,7 +88,7 @@ export function pairFields(
   newFields: readonly ListedField[],
 ): ReadonlyMap<ListedField, ListedField> {
   // The branches of a union can share a path, so the unchanged fields are paired first, and the others in their order.
-  const oldByPath = groupBy(oldFields, ({ path }) => path)
+  const oldByPath = Map.groupBy(oldFields, ({ path }) => path)
   const pairs = new Map<ListedField, ListedField>()
   for (const field of newFields) {
     const namesakes = oldByPath.get(field.path) ?? []

@@ -227,7 +227,7 @@ class MeteredSocket extends ForwardingConnection {
     this.#receivedAtMs = nowMs
     this.#silentSinceMs = null
     link.noteAnswer(0)
-    for (let position = 0; position < chunk.length; ) {
+    for (let position = 0; position < chunk.length;) {
       if (this.#bodyBytes > 0) {
         const sizeBytes = Math.min(this.#bodyBytes, chunk.length - position)
         this.#bodyBytes -= sizeBytes

@@ -2,7 +2,6 @@
 
 import type { BrokerLogDirs, GroupListing, KafkaError } from '#broker'
 import { formatNames } from '#broker/base/format-names'
-import { groupBy } from '#broker/base/group-by'
 import { type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { isRefusal } from '../rights/refusals.ts'
@@ -14,7 +13,7 @@ export function describeUnreadPartitions(
   rows: readonly { readonly topic: string; readonly partition: number; readonly error: KafkaError | null }[],
 ): Caveat[] {
   const failures = rows.filter(({ error }) => error !== null)
-  return [...groupBy(failures, ({ topic, error }) => `${topic} ${error?.errorName}`).values()].map(
+  return [...Map.groupBy(failures, ({ topic, error }) => `${topic} ${error?.errorName}`).values()].map(
     (group) => {
       const { topic = '', error = null } = group[0] ?? {}
       const partitions = group.map(({ partition }) => partition).sort((a, b) => a - b)

@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
-import { deferred } from '#broker/base/deferred'
 import { SharedRead } from './shared-read.ts'
 
 it('serves the other callers when one gives up', async () => {
   const shared = new SharedRead<number>(new ManualClock())
-  const { promise, resolve } = deferred<number>()
+  const { promise, resolve } = Promise.withResolvers<number>()
   const first = new AbortController()
   const abandoned = shared.get({ sinceMs: Number.POSITIVE_INFINITY, signal: first.signal }, () => promise)
   const joined = shared.get({ sinceMs: Number.POSITIVE_INFINITY }, async () => 2)

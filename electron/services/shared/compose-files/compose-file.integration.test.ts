@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
@@ -138,9 +138,12 @@ const project = fc.record({
 it(
   'has the model of docker-compose config',
   skipUnless(COMPOSE !== '', 'LOUPE_DOCKER_COMPOSE is not set'),
-  () => {
+  async () => {
     const numRuns = caseCount(300)
-    for (const { definitions, base, include, dotEnv } of fc.sample(project, { seed: pickSeed(), numRuns })) {
+    for (const { definitions, base, include, dotEnv } of await fc.sample(project, {
+      seed: pickSeed(),
+      numRuns,
+    })) {
       const folder = fs.mkdtempSync(path.join(root, 'My p.'))
       const file = (...names: string[]) =>
         `x-shared: &shared {A: shared, B: shared}\nservices:\n${names.map((name) => `  ${name}${definitions.pop()}`).join('')}`

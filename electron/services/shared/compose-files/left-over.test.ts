@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { listSeeds, pickSeed } from '#broker/testing/case-counts'
@@ -158,7 +158,7 @@ it('names any key, variable, port, mount, option or command that is added', asyn
       (script) => ({ post_start: [{ command: ['sh', '-c', script] }] }),
     ),
   ]
-  for (const word of fc.sample(fc.stringMatching(/^q[a-z]{4,12}$/), {
+  for (const word of await fc.sample(fc.stringMatching(/^q[a-z]{4,12}$/), {
     seed: pickSeed(),
     numRuns: listSeeds(1).length,
   })) {

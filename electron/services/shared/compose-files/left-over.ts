@@ -3,7 +3,6 @@
  * decides that something goes into the one line of what cannot matter.
  */
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import type { ComposeService, Mount, PublishedPort } from './compose-service.ts'
 import { listFolder } from './local-files.ts'
 import type { Marked } from './marked.ts'
@@ -111,7 +110,7 @@ export function reportLeftOver(
     if (twin !== undefined) return `Loupe opens only one port for the container's port ${container}`
     return portCauses.get(container) ?? 'Loupe has no listener or service for it'
   }
-  for (const [cause, ports] of groupBy(closedPorts, findCause))
+  for (const [cause, ports] of Map.groupBy(closedPorts, findCause))
     notes.leaveOutOf(service.name, `No connection on ${formatPorts(ports)}: ${cause}.`)
   for (const { address, host } of openPorts)
     if (!/^(|0\.0\.0\.0|127\.0\.0\.1|localhost)$/.test(address))

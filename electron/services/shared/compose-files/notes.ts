@@ -1,5 +1,3 @@
-import { groupBy } from '#broker/base/group-by'
-
 /** Collects what Loupe takes from a file and what it leaves out, once each. No sentence contains a password. */
 export class Notes {
   readonly taken = new Set<string>()
@@ -9,7 +7,7 @@ export class Notes {
 
   /** Services that lose the same thing share a line. */
   get leftOut(): string[] {
-    const lines = [...groupBy([...this.#leftOut.values()], ({ sentence }) => sentence)].map(
+    const lines = [...Map.groupBy([...this.#leftOut.values()], ({ sentence }) => sentence)].map(
       ([sentence, items]) =>
         [items.map(({ service }) => service).join(', '), sentence].filter(Boolean).join(': '),
     )

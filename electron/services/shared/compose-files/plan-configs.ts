@@ -1,6 +1,5 @@
 /** Selects the configs of another cluster that a local cluster can take. */
 import { checkConfigs, KafkaError, type KafkaRelease } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { brokerConfigs } from '#broker/config/broker-configs'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import type { BrokerDefinition } from './broker-definition.ts'
@@ -64,7 +63,7 @@ export function planConfigs(brokers: readonly BrokerDefinition[], notes: Notes):
   }
   const takenNames = Object.keys(configs).filter((name) => brokerConfigs.get(name)?.hasEffect !== false)
   if (takenNames.length > 0) notes.take(`Broker configs: ${takenNames.join(', ')}.`)
-  for (const [reason, items] of groupBy(skipped, (item) => item.reason))
+  for (const [reason, items] of Map.groupBy(skipped, (item) => item.reason))
     notes.leaveOut(`${items.map(({ name }) => name).join(', ')}: ${reason}`)
   return configs
 }
@@ -91,7 +90,7 @@ export function compareConfigs(
       ? []
       : [{ isLowered, text: `${name} is ${value} instead of ${expected ?? 'unset'}` }]
   })
-  const lines = [...groupBy(differences, ({ isLowered }) => isLowered)].map(([isLowered, items]) => {
+  const lines = [...Map.groupBy(differences, ({ isLowered }) => isLowered)].map(([isLowered, items]) => {
     const list = items.map(({ text }) => text).join(', ')
     return isLowered
       ? `${list}. With too few brokers, Apache Kafka cannot create these internal topics, and what needs them fails there.`

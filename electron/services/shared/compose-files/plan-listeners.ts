@@ -3,7 +3,6 @@
  * another machine is advertised only on request, because clients would send their records there.
  */
 
-import { groupBy } from '#broker/base/group-by'
 import { isLoopbackAddress, isWildcardAddress } from '#broker/base/ip-address'
 import {
   type ListenerSettings,
@@ -49,7 +48,7 @@ interface Endpoint {
  */
 export function planListeners(brokers: readonly BrokerDefinition[], choices: ListenerChoices, notes: Notes) {
   const endpointsByBroker = brokers.map((broker) => readEndpoints(broker, notes))
-  const byName = groupBy(endpointsByBroker.flat(), ({ name }) => name)
+  const byName = Map.groupBy(endpointsByBroker.flat(), ({ name }) => name)
   const isLocal = ({ advertisedHost }: Endpoint) => choices.loopbackNames.has(advertisedHost.toLowerCase())
   const isPublished = ({ name }: Endpoint) => byName.get(name)?.some(({ hostPort }) => hostPort !== null)
   const offered = [...byName.values()]

@@ -1,7 +1,6 @@
 /** Finds the topics, SCRAM users and ACLs that the commands and variables of a Compose file create. */
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import type { ScramUser } from '#broker/cluster/node-security'
 import { checkTopicName } from '#broker/metadata/topic-name'
@@ -124,7 +123,7 @@ export class ServiceSetup {
             `Loupe cannot evaluate ${this.#gaps.join(', ')}. All that the script does from there on is doubtful.`,
           ]
         : []),
-      ...[...groupBy(doubts, ({ cause }) => cause)].map(
+      ...[...Map.groupBy(doubts, ({ cause }) => cause)].map(
         ([cause, items]) => `Doubtful, because of ${cause}: ${items.map(({ thing }) => thing).join(', ')}.`,
       ),
       ...(skipped.length > 0 ? [`Loupe runs no command, so it skips ${skipped.join(', ')}.`] : []),

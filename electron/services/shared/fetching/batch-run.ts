@@ -69,7 +69,7 @@ export function sliceRun(
 
 export function* listBatches(run: BatchRun): Generator<BatchHeader> {
   const bytes = toBuffer(run)
-  for (let position = 0; position < bytes.length; ) {
+  for (let position = 0; position < bytes.length;) {
     const batch = readBatchHeader(bytes, position)
     position += batch.sizeBytes
     yield batch

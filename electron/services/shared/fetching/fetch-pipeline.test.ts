@@ -2,17 +2,19 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { type FetchedPartition, type FetchQuery, KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
-import { type Deferred, deferred } from '#broker/base/deferred'
 import { MIB } from '#broker/base/units'
 import { FetchPipeline, type PartitionFetch } from './fetch-pipeline.ts'
 
 function openPipeline() {
   const clock = new ManualClock()
-  const requests: (FetchQuery & { signal?: AbortSignal; response: Deferred<FetchedPartition[]> })[] = []
+  const requests: (FetchQuery & {
+    signal?: AbortSignal
+    response: PromiseWithResolvers<FetchedPartition[]>
+  })[] = []
   const pipeline = new FetchPipeline(
     {
       fetchBatches: (query) => {
-        const response = deferred<FetchedPartition[]>()
+        const response = Promise.withResolvers<FetchedPartition[]>()
         requests.push({ ...query, response })
         // All requests share one connection.
         query.signal?.addEventListener('abort', () => {

@@ -4,7 +4,6 @@
  */
 import { type FetchedPartition, type FetchQuery, KafkaError, type RecordSource } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { type Deferred, deferred } from '#broker/base/deferred'
 import { partitionKey } from '#broker/base/partition-key'
 import { MIB } from '#broker/base/units'
 import type { LinkShare } from './link-share.ts'
@@ -36,7 +35,7 @@ export interface PartitionFetch {
 
 interface Waiter {
   readonly fetch: PartitionFetch
-  readonly result: Deferred<FetchedPartition | null>
+  readonly result: PromiseWithResolvers<FetchedPartition | null>
   /** Set while its request is open. */
   onAbort?: (() => void) | undefined
 }
@@ -81,7 +80,7 @@ export class FetchPipeline {
       abandonedCount: 0,
     }
     this.#queues.set(broker, queue)
-    const waiter: Waiter = { fetch, result: deferred() }
+    const waiter: Waiter = { fetch, result: Promise.withResolvers() }
     const onAbort = () => {
       waiter.result.reject(signal.reason)
       waiter.onAbort?.()

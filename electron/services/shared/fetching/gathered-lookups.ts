@@ -1,8 +1,6 @@
 /** Joins the lookups that reads make in one turn of the event loop, so that a thousand topics cost the round trips of one. */
 import type { CallOptions, KafkaClient, RecordSource } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { type Deferred, deferred } from '#broker/base/deferred'
-import { groupBy } from '#broker/base/group-by'
 import { raceAbort } from '#broker/base/race-abort'
 import { Refusals } from '../rights/refusals.ts'
 
@@ -70,7 +68,7 @@ export class GatheredLookups {
     { signal }: CallOptions,
     send: (items: readonly Item[]) => Promise<Result>,
   ): Promise<{ readonly result: Result; readonly index: number }> {
-    const answer = deferred<{ result: Result; index: number }>()
+    const answer = Promise.withResolvers<{ result: Result; index: number }>()
     // The cast is safe, because calls with the same key have the same types.
     if (this.#calls.push({ key, items, send, answer } as Call) === 1) setImmediate(() => this.#sendAll())
     return raceAbort(answer.promise, signal)
@@ -78,7 +76,7 @@ export class GatheredLookups {
 
   /** Keeps the order of the keys, on which `planRanges` relies. */
   #sendAll(): void {
-    const groups = groupBy(this.#calls, ({ key }) => key)
+    const groups = Map.groupBy(this.#calls, ({ key }) => key)
     this.#calls = []
     for (const calls of groups.values()) {
       const whenSent = calls[0]?.send(calls.flatMap(({ items }) => items))
@@ -96,5 +94,5 @@ interface Call {
   readonly key: string
   readonly items: readonly unknown[]
   readonly send: (items: readonly unknown[]) => Promise<unknown>
-  readonly answer: Deferred<{ result: unknown; index: number }>
+  readonly answer: PromiseWithResolvers<{ result: unknown; index: number }>
 }

@@ -53,7 +53,7 @@ export class ColumnMasker {
       tokens.flatMap((token, index) => (is(token, 'SELECT') ? splitList(tokens, index + 1, false) : [])),
     )
     // Each round but the last adds a name.
-    for (let size = -1; size < this.#hidden.size + this.#containers.size; ) {
+    for (let size = -1; size < this.#hidden.size + this.#containers.size;) {
       size = this.#hidden.size + this.#containers.size
       for (const definition of definitions) this.#readDefinition(definition)
       for (const item of items) this.#readSelectItem(item)

@@ -1,6 +1,5 @@
 /** Finds where a key can be in the part of a topic that a search has not read. Adding partitions moves no record. */
 import type { KafkaClient } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { KIB } from '#broker/base/units'
 import type { Placement } from '#contract/write-plan'
 import { type KeySample, PARTITIONERS } from '../cluster/key-partition.ts'
@@ -41,7 +40,7 @@ export function planFormerPartitions(
 ): (key: Buffer) => number[] {
   const place = PARTITIONERS[partitioner]
   const counts = Array.from({ length: partitionCount }, (_, index) => partitionCount - index)
-  const oldestCounts = [...groupBy(oldestKeys ?? [], ({ partition }) => partition).values()].map(
+  const oldestCounts = [...Map.groupBy(oldestKeys ?? [], ({ partition }) => partition).values()].map(
     (samples) =>
       counts.find((count) => samples.every(({ key, partition }) => place(key, count) === partition)) ?? 0,
   )

@@ -1,5 +1,5 @@
 /** Generates the content of fields of bytes, and compares what Loupe shows, finds and writes with what was generated. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ValueView } from '#broker/base/paths/value-view'
 import { Masker } from '#broker/serde/masker'
@@ -133,7 +133,7 @@ describe.each(PLACES)('$name', ({ decoder, path, write }) => {
       .find(path, { isCaseSensitive: true })
       .map((field) => field.unionValue ?? field)[0]
 
-  it('shows and finds a text, JSON and a UUID', () => {
+  it('shows and finds a text, JSON and a UUID', async () => {
     const property = fc.property(content, ({ bytes, shown }) => {
       const payload = write('e1', bytes)
       expect(findField(decoder.codec.decode(payload))?.text).toBe(shown)
@@ -141,10 +141,10 @@ describe.each(PLACES)('$name', ({ decoder, path, write }) => {
       if (shown.startsWith('{')) filters.push(equals([...path, 'city'], JSON.parse(shown).city))
       expect(filters.filter((filter) => !matches(decoder, payload, filter))).toEqual([])
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
-  it('writes any bytes again as they were, with and without the original', () => {
+  it('writes any bytes again as they were, with and without the original', async () => {
     const property = fc.property(
       fc.oneof(
         content.map(({ bytes }) => bytes),
@@ -161,10 +161,10 @@ describe.each(PLACES)('$name', ({ decoder, path, write }) => {
         expect(edit(decoder, payload, (json) => json.replace('e1', 'e2'))).toEqual(write('e2', bytes))
       },
     )
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
-  it('writes an edited text as a text', () => {
+  it('writes an edited text as a text', async () => {
     // These are plainly in the notation of their format.
     const edited = text.filter((each) => !/=$|^0x|Ã/.test(each))
     const property = fc.property(text, edited, (before, after) => {
@@ -174,7 +174,7 @@ describe.each(PLACES)('$name', ({ decoder, path, write }) => {
       })
       expect(result).toEqual(write('e1', Buffer.from(after)))
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
   it('searches binary data as bytes, and hides it', () => {

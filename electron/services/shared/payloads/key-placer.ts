@@ -5,7 +5,6 @@
 import { crc32 } from 'node:zlib'
 import { murmur2 } from '#broker'
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import { advice, type Caveat } from '#contract/caveat'
 import { refusal } from '#contract/errors'
 import { Partitioner, type Placement, type WritePlan } from '#contract/write-plan'
@@ -35,7 +34,7 @@ export function planPlacement({ topic, partitionCount, records }: TopicSample): 
   const keyed = records.flatMap(({ key, value, partition }) =>
     key?.length && value ? { key, partition } : [],
   )
-  const histories = [...groupBy(keyed, ({ key }) => key.toString('latin1')).values()]
+  const histories = [...Map.groupBy(keyed, ({ key }) => key.toString('latin1')).values()]
   const newest = histories.flatMap((history) => history.slice(0, 1))
   const isBusy =
     newest.length >= MIN_BUSY_KEYS &&

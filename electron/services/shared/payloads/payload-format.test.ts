@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PayloadError } from '#broker/serde/payload-error'
 import { pickSeed } from '#broker/testing/case-counts'
@@ -78,7 +78,7 @@ describe('a selected format', () => {
     expect(decodeAs(fromHex(hex), format)).toMatchObject({ reason: expect.stringContaining(reason) })
   })
 
-  it('returns a result for any bytes', () => {
+  it('returns a result for any bytes', async () => {
     const formats = fc.constantFrom<Format[]>(
       'messagepack',
       'cbor',
@@ -86,7 +86,7 @@ describe('a selected format', () => {
       'session-window',
       'utf-16',
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 24 }), formats, (bytes, format) => {
         const result = decodeAs(Buffer.from(bytes), format)
         if ('text' in result && result.kind === 'json') expect(() => JSON.parse(result.text)).not.toThrow()

@@ -1,7 +1,6 @@
 /** Makes the plan for a write from one sample: how a topic encodes its keys and values, and which records it accepts. */
 
 import type { KafkaClient } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { readVersion } from '#broker/registry-client/subject-versions'
 import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
 import { isVendorKey } from '#broker/serde/vendor-frame'
@@ -266,7 +265,7 @@ async function listTypes(
 }
 
 function keepFirsts<Item>(items: readonly Item[], nameOf: (item: Item) => string): Item[] {
-  return [...groupBy(items, nameOf).values()].flatMap((group) => group.slice(0, 1))
+  return [...Map.groupBy(items, nameOf).values()].flatMap((group) => group.slice(0, 1))
 }
 
 /** Returns an error handler that replaces errors with these codes by `fallback`. */

@@ -1,6 +1,5 @@
 /** The headers without which the consumers of a topic reject a record: Spring's class names, and the attributes of CloudEvents. */
 import { formatNames } from '#broker/base/format-names'
-import { groupBy } from '#broker/base/group-by'
 import { findJsonRoot, listJsonChildren } from '#broker/base/paths/json-outline'
 import { isJson } from '#broker/serde/text-decoder'
 import type { PartPlan, SpringType } from '#contract/write-plan'
@@ -43,7 +42,7 @@ export function planSpringTypes(records: readonly SampledRecord[], part: Payload
     return headers[0]?.key === SPRING_HEADERS[part][0] ? { headers, ...outline(String(record[part])) } : []
   })
   if (typed.length <= records.length / 2) return []
-  const groups = [...groupBy(typed, ({ headers }) => JSON.stringify(headers)).values()]
+  const groups = [...Map.groupBy(typed, ({ headers }) => JSON.stringify(headers)).values()]
   return groups.slice(0, MAX_SPRING_TYPES).map((group) => ({
     headers: group[0]?.headers ?? [],
     kinds: [...new Set(group.flatMap(({ kind }) => kind ?? []))],

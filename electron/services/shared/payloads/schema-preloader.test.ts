@@ -1,6 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { type Deferred, deferred } from '#broker/base/deferred'
 import { FetchedBatches } from '#broker/client/records/fetched-batches'
 import { PartitionReader } from '#broker/client/records/partition-reader'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
@@ -43,11 +42,11 @@ async function read({ ids, toKey = () => null, isKnown = () => true, limit = ids
   // The batches need no other field of a response.
   reader.addFetchedBatches(new FetchedBatches(fetched as never, { offset: 0, isolation: 'readUncommitted' }))
   const decoders = new Map<SchemaIdOrGuid, SchemaDecoder>()
-  const requests = new Map<SchemaIdOrGuid, Deferred<void>>()
+  const requests = new Map<SchemaIdOrGuid, PromiseWithResolvers<void>>()
   const schemas = {
     find: (key: SchemaIdOrGuid) => decoders.get(key),
     load: (key: SchemaIdOrGuid) => {
-      const request = requests.get(key) ?? deferred<void>()
+      const request = requests.get(key) ?? Promise.withResolvers<void>()
       requests.set(key, request)
       return request.promise
     },

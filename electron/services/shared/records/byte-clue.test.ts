@@ -2,7 +2,7 @@
  * A filter rules out records by their bytes, and decodes only some of their fields. These tests generate payloads of each
  * format and conditions that nearly match them, and compare the result with that of the whole decoded text.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ValueView } from '#broker/base/paths/value-view'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
@@ -152,9 +152,12 @@ function showValue(value: Buffer, decoder: Decoder | null): Buffer {
 }
 
 /** The first record makes its schema known, so the later ones take the shortcuts. */
-function checkFormat(samples: fc.Arbitrary<{ decoder: Decoder | null; values: Buffer[] }>, runCount: number) {
+async function checkFormat(
+  samples: fc.Arbitrary<{ decoder: Decoder | null; values: Buffer[] }>,
+  runCount: number,
+) {
   const counts = { matched: 0, ruledOut: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(samples, fc.gen(), ({ decoder, values }, random) => {
       const batch = [...values, ...values]
       for (let round = 0; round < 4; round += 1) {
@@ -226,9 +229,9 @@ const jsonBytes = fc
   )
 
 describe('a filter selects the same records as it does in their whole text', () => {
-  it('in Avro, even for payloads that do not match their schema', () => {
+  it('in Avro, even for payloads that do not match their schema', async () => {
     const samples = fc.tuple(avroSample, fc.nat(3))
-    checkFormat(
+    await checkFormat(
       samples.map(([{ schema, payload }, missing]) =>
         withFrames(createDecoder('AVRO', schema), [payload], missing),
       ),
@@ -259,7 +262,7 @@ describe('a filter selects the same records as it does in their whole text', () 
         .replace('state = 5', 'state = 5 [default = Ada]')
         .replace('count = 3', 'count = 3 [default = 1000]'),
     ],
-  ])('%s', (_name, text) => {
+  ])('%s', async (_name, text) => {
     const decoder = createDecoder('PROTOBUF', text)
     const label = text.includes('bytes label')
       ? fc.uint8Array({ minLength: 7, maxLength: 9 }).map((bytes) => Buffer.from(bytes).toString('base64'))
@@ -293,15 +296,15 @@ describe('a filter selects the same records as it does in their whole text', () 
         .tuple(order, fc.oneof(order, fc.constant({ big: '5' })))
         .map(([first, second]) => Buffer.concat([encode(first), encode(second).subarray(1)])),
     )
-    checkFormat(
+    await checkFormat(
       fc.tuple(some(payload), fc.nat(3)).map(([payloads, missing]) => withFrames(decoder, payloads, missing)),
       1_000,
     )
   })
 
-  it('in JSON with wrappers and escapes', () => {
+  it('in JSON with wrappers and escapes', async () => {
     const damaged = jsonBytes.map((bytes) => bytes.subarray(0, -1))
-    checkFormat(
+    await checkFormat(
       some(fc.oneof({ weight: 9, arbitrary: jsonBytes }, damaged)).map((values) => ({
         decoder: null,
         values,
@@ -310,15 +313,15 @@ describe('a filter selects the same records as it does in their whole text', () 
     )
   })
 
-  it('in JSON with a schema id', () => {
+  it('in JSON with a schema id', async () => {
     const decoder = createDecoder('JSON', '{}')
-    checkFormat(
+    await checkFormat(
       some(jsonBytes).map((payloads) => withFrames(decoder, payloads, 0)),
       1_000,
     )
   })
 
-  it("in Connect's envelope, whose decimals and times are converted", () => {
+  it("in Connect's envelope, whose decimals and times are converted", async () => {
     const fields = [
       { field: 'city', type: 'string' },
       {
@@ -352,7 +355,7 @@ describe('a filter selects the same records as it does in their whole text', () 
         op: fc.constant('u'),
       }),
     })
-    checkFormat(
+    await checkFormat(
       some(envelope).map((each) => ({
         decoder: null,
         values: each.map((value) => Buffer.from(JSON.stringify(value))),
@@ -385,7 +388,7 @@ it.each([
   expect(runFilter([Buffer.from(JSON.stringify({ a: stored }))], null, filter)).not.toEqual(['ruled out'])
 })
 
-it('gives a JavaScript condition every field that it reads', () => {
+it('gives a JavaScript condition every field that it reads', async () => {
   const uses = [
     ' === 12',
     '.length > 1',
@@ -394,7 +397,7 @@ it('gives a JavaScript condition every field that it reads', () => {
     '.some?.((item) => item?.a)',
     '.hasOwnProperty ("a")',
   ]
-  fc.assert(
+  await fc.assert(
     fc.property(jsonBytes, fc.gen(), (value, random) => {
       const paths = listFields(ValueView.open(value.toString())).map(({ path }) => path)
       const path = random(fc.constantFrom<string[][]>, [], ...paths)
@@ -417,10 +420,10 @@ it('gives a JavaScript condition every field that it reads', () => {
   )
 })
 
-it('finds the first occurrence of an ASCII text, as `indexOf` does', () => {
+it('finds the first occurrence of an ASCII text, as `indexOf` does', async () => {
   const text = (minLength: number, maxLength: number) =>
     fc.string({ unit: fc.constantFrom('a', 'A', 'b', '[', '{', '0', '\x10'), minLength, maxLength })
-  fc.assert(
+  await fc.assert(
     fc.property(
       text(0, 30),
       text(1, 12),

@@ -107,7 +107,7 @@ function compileSkippingSearch(
     shifts[classOfPair(needle[index - 1] ?? 0, needle[index] ?? 0)] = Math.min(last - index, 0xffff)
   return (bytes, from) => {
     const { length } = bytes
-    for (let end = from + last; end < length; ) {
+    for (let end = from + last; end < length;) {
       const shift = shifts[classOfPair(bytes[end - 1] ?? 0, bytes[end] ?? 0)] ?? 1
       if (shift === 0) {
         let index = 0

@@ -1,7 +1,6 @@
 /** The sentences for what a read has left out. Every reader uses them; `held-records.ts` has that of an open transaction. */
 import { countOf } from '#broker/base/count-of'
 import { formatNames } from '#broker/base/format-names'
-import { groupBy } from '#broker/base/group-by'
 import { MINUTE_MS } from '#broker/base/units'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { MAX_CLUSTER_OUTAGE_MS } from '../cluster/outage.ts'
@@ -40,7 +39,7 @@ export function describeUnreadable(
   partitions: readonly { readonly partition: number; readonly error: string | null }[],
 ): Caveat[] {
   const failures = partitions.filter(({ error }) => error !== null)
-  return [...groupBy(failures, ({ error }) => error)].map(([error, group]) => {
+  return [...Map.groupBy(failures, ({ error }) => error)].map(([error, group]) => {
     const names = formatNames(group.map(({ partition }) => String(partition)))
     const subject = group.length === 1 ? `Partition ${names} was` : `Partitions ${names} were`
     return incomplete(

@@ -22,7 +22,7 @@ export function compileInSandbox(
   try {
     // A failed dynamic import rejects with an error object from outside the sandbox, which would allow an escape. With
     // an escaped letter, the word stays valid in comments, strings and names, but V8 refuses it as a keyword.
-    if (code.includes('import')) void new vm.Script(code.replaceAll(/\bimport\b/g, String.raw`imp\u006frt`))
+    if (code.includes('import')) new vm.Script(code.replaceAll(/\bimport\b/g, String.raw`imp\u006frt`))
     // The cast is safe, because the callers wrap the user's code in a function.
     return vm.runInContext(code, context, { filename: `${name}.js`, timeout: 1_000 }) as SandboxFunction
   } catch (cause) {
@@ -60,7 +60,7 @@ export function toExpression(source: string): string {
 /** Checks the syntax, and runs nothing. */
 export function isValidScript(code: string): boolean {
   try {
-    void new vm.Script(code)
+    new vm.Script(code)
     return true
   } catch {
     return false // the caller needs no reason

@@ -8,7 +8,6 @@ import {
   type TopicMetadata,
 } from '#broker'
 import { assert } from '#broker/base/assert'
-import { groupBy } from '#broker/base/group-by'
 import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import { OffsetSet, type Span, spanAll } from '#contract/logic/records/offset-set'
@@ -120,7 +119,7 @@ export async function planScan(
     options,
   )
   const committedOffsets = await fetchGroupOffsets(client, input, options)
-  const requestedParts = groupBy(input.ranges ?? [], ({ partition }) => partition)
+  const requestedParts = Map.groupBy(input.ranges ?? [], ({ partition }) => partition)
   const requestedRangeByPartition = new Map(
     [...requestedParts].map(([partition, parts]) => [
       partition,

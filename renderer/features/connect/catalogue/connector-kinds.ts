@@ -13,7 +13,6 @@ import {
   Table2,
   TextSearch,
 } from 'lucide-react'
-import { groupBy } from '#broker/base/group-by'
 import { matchesFilter } from '#contract/logic/text/list-filter'
 import { shortClassName } from '../connector-state.tsx'
 
@@ -69,7 +68,7 @@ export function listKinds(classNames: readonly string[]) {
   const sorted = [...new Set(classNames)].sort(
     (a, b) => Number(PREFERRED_CLASS.test(b)) - Number(PREFERRED_CLASS.test(a)),
   )
-  return [...groupBy(sorted, (name) => describeClass(name).title).values()]
+  return [...Map.groupBy(sorted, (name) => describeClass(name).title).values()]
     .map((classes) => ({ ...describeClass(classes[0]), classes }))
     .sort((a, b) => a.order - b.order)
 }

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { groupBy } from '#broker/base/group-by'
 import { approximate } from '#contract/caveat'
 import { type ConnectorConfig, type ConnectorSetting } from '#contract/connect'
 import { plural } from '#contract/logic/text/format-number'
@@ -105,7 +104,7 @@ export function SettingsForm({ draft, checks, filterText, isNew, focusedName, on
       ))}
     </div>
   )
-  const groups = groupBy(visibleSettings, groupOf)
+  const groups = Map.groupBy(visibleSettings, groupOf)
   return (
     <>
       {toFields(groups.get(MAIN) ?? [])}

@@ -1,5 +1,4 @@
 import { useQuery } from '@tanstack/react-query'
-import { groupBy } from '#broker/base/group-by'
 import { type Connector } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -61,7 +60,7 @@ function Causes({ topic }: { readonly topic: string }) {
       )
     )
   const causes = [
-    ...groupBy(data.letters, ({ message, cause }) => message ?? cause ?? 'No header names the cause'),
+    ...Map.groupBy(data.letters, ({ message, cause }) => message ?? cause ?? 'No header names the cause'),
   ].sort(([, a], [, b]) => b.length - a.length)
   return (
     <PlainTable label={`Dead letters in ${topic}`} headers={['Most frequent causes', '#Records']}>

@@ -136,7 +136,9 @@ function LiveOutput({
       (numberOf(stats.data?.[0]?.records) ?? Infinity) <= MAX_REREAD_RECORDS ? 'earliest' : 'latest'
     start({ connectionId, text, start: 0, end: text.length, startAt })
   })
-  useEffect(() => void (isReady && follow()), [isReady, follow])
+  useEffect(() => {
+    if (isReady) follow()
+  }, [isReady, follow])
   if (run?.problem) return <EmptyState title="The result cannot be read">{run.problem.message}</EmptyState>
   return run === null ? <div /> : <StreamingResults title="Result" run={run} shownCaveats={caveats} />
 }

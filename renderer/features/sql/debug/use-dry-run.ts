@@ -67,7 +67,9 @@ export function useDryRun(path: string, { text: typedText, start, recordCount, a
       if (!controller.signal.aborted)
         setStatus({ type: 'problem', message: errorMessage(error), start: 0, end: 0, text })
     })
-    return () => void (shown.current === controller || controller.abort())
+    return () => {
+      if (shown.current !== controller) controller.abort()
+    }
   }, [client, connectionId, path, text, start, recordCount, advances, maskingKey, attemptCount])
   const cancel = () => {
     opening.current?.abort()

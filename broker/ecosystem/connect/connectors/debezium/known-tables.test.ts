@@ -8,8 +8,10 @@ const PATH = ['shop', 'orders'] as const
 function createConnector() {
   const entries = new Map<string, string>()
   const warnings: string[] = []
-  const set = (key: string, value: string | null) =>
-    void (value === null ? entries.delete(key) : entries.set(key, value))
+  const set = (key: string, value: string | null) => {
+    if (value === null) entries.delete(key)
+    else entries.set(key, value)
+  }
   const open = () =>
     new KnownTables(
       { entries, set, withdrawWarnings: () => {} },

@@ -47,7 +47,7 @@ export const fileSource: SourcePlugin = {
     while (!context.signal.aborted) {
       const bytes = await readLines(context.allowPath('file', partition.filename), position)
       if (bytes.length === 0) await delay(context.clock, POLL_INTERVAL_MS, context.signal)
-      for (let start = 0; start < bytes.length; ) {
+      for (let start = 0; start < bytes.length;) {
         const records = []
         while (start < bytes.length && records.length < settings.number('batch.size')) {
           const end = bytes.indexOf(LINE_FEED, start)

@@ -79,7 +79,7 @@ export async function openPostgresDatabase(
       await query('BEGIN READ ONLY')
       try {
         await query(`DECLARE result NO SCROLL CURSOR FOR ${sql}`, parameters)
-        for (let isLast = false; !isLast; ) {
+        for (let isLast = false; !isLast;) {
           const { rows, fields } = await query(`FETCH ${batchSize} FROM result`)
           const columns: Column[] = []
           for (const field of fields)

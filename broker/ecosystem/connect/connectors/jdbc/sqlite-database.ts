@@ -38,13 +38,8 @@ const TEMPORARY_CODES = [5, 6, 10, 13]
 /** Too large, a broken constraint, and a wrong type. */
 const DATA_CODES = [18, 19, 20]
 
-/** @throws ConnectError on a Node without SQLite. */
 export function openSqliteDatabase(file: string, access: 'read' | 'write'): Database {
-  const sqlite = process.getBuiltinModule?.('node:sqlite')
-  if (sqlite?.StatementSync.prototype.setReturnArrays === undefined)
-    throw new ConnectError(
-      `SQLite needs Node 22.16 or newer. ${process.versions['electron'] ? 'This Electron has' : 'This is'} Node ${process.version}.`,
-    )
+  const sqlite = process.getBuiltinModule('node:sqlite')
   if (access === 'read' && !fs.existsSync(file)) throw new RetriableError(`${file} does not exist.`)
   const attempt = <Result>(work: () => Result): Result => {
     try {
@@ -80,7 +75,7 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
       const columns = statement.columns().map(({ name, type }) => toColumn(name, type ?? ''))
       const iterator = attempt(() => statement.iterate(...parameters))
       try {
-        for (let isLast = false; !isLast; ) {
+        for (let isLast = false; !isLast;) {
           const rows: SqlValue[][] = []
           while (!isLast && rows.length < batchSize) {
             const { done, value } = attempt(() => iterator.next())

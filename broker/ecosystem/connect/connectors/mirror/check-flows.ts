@@ -1,6 +1,5 @@
 /** Checks the flows of a MirrorMaker 2 file as the app checks a mirror, before one of them writes. */
 import type { Clock } from '../../../../base/clock.ts'
-import { groupBy } from '../../../../base/group-by.ts'
 import type { Network } from '../../../../base/network.ts'
 import { partitionKey } from '../../../../base/partition-key.ts'
 import type { Random } from '../../../../base/random.ts'
@@ -74,7 +73,7 @@ async function checkFlow(flow: CheckedFlow, runtime: Runtime): Promise<MirrorPro
 
 async function checkSharedTopics(flows: readonly CheckedFlow[], runtime: Runtime): Promise<MirrorProblem[]> {
   const copies = flows.flatMap((flow) => listTopics(flow).map(({ name }) => ({ flow, topic: name })))
-  const byTarget = groupBy(
+  const byTarget = Map.groupBy(
     copies,
     ({ flow: { names }, topic }) => `${names.toRemoteTopic(topic)} on ${names.targetAlias}`,
   )

@@ -4,7 +4,6 @@
  * copies, whose syncs replace it.
  */
 
-import { deferred } from '../../../../base/deferred.ts'
 import { describeError } from '../../../../base/logger.ts'
 import { fieldsOf } from '../../../../base/objects.ts'
 import { partitionKey } from '../../../../base/partition-key.ts'
@@ -88,7 +87,7 @@ export class OffsetSyncWriter {
     const syncs = [...new Set(ranges.map((range) => this.#collect(range)))].flatMap(takeSyncs)
     if (syncs.length === 0) return
     const records = syncs.map((sync) => ({ ...encodeOffsetSync(sync), partition: 0 }))
-    const end = deferred<void>()
+    const end = Promise.withResolvers<void>()
     const cancelTimer = context.clock.after(MAX_WAIT_MS, () => end.resolve())
     void this.#producer
       .sendBatch(names.offsetSyncsTopic, records)

@@ -91,7 +91,7 @@ export class ChangeReader {
         checkAtMs = context.clock.monotonicMs() + PUBLICATION_CHECK_INTERVAL_MS
         this.#snapshots.checkTables()
       }
-      for (const steps = this.#snapshots.step(position); ; ) {
+      for (const steps = this.#snapshots.step(position); ;) {
         const { done, value } = await stream.whileAlive(steps.next())
         if (done) break
         yield value

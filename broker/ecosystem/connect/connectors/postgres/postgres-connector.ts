@@ -191,7 +191,8 @@ export const postgresConnector: SourcePlugin = {
         'SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = $1 AND database = current_database()'
       for (let attempt = 1; ; attempt += 1) {
         try {
-          return void (await session.query(drop, [settings.text('slot.name')]))
+          await session.query(drop, [settings.text('slot.name')])
+          return
         } catch (error) {
           if (attempt === MAX_DROP_ATTEMPTS) throw error
           await delay(context.clock, DROP_RETRY_DELAY_MS, context.signal)

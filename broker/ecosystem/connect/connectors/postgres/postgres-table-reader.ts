@@ -78,7 +78,7 @@ async function* readChunk(
   const position = { lsn: parseLsn(lsn), commitLsn: null, transactionId: null, timeMicros }
   const source = createSourceBuilder(settings)(table, position, 'incremental')
   let rowCount = 0
-  for (let rows: readonly TextRow[] = []; ; ) {
+  for (let rows: readonly TextRow[] = []; ;) {
     const lastRow = rows.at(-1) ?? []
     rows = await session.query(`FETCH ${limitFetch(settings, countNextRows(rows))} FROM loupe`)
     if (rows.length === 0)

@@ -7,15 +7,7 @@ import type { ProtoOption } from './proto-statements.ts'
 
 /** What an option belongs to. */
 export type OptionTarget =
-  | 'File'
-  | 'Message'
-  | 'Field'
-  | 'Oneof'
-  | 'Enum'
-  | 'EnumValue'
-  | 'Service'
-  | 'Method'
-  | 'ExtensionRange'
+  'File' | 'Message' | 'Field' | 'Oneof' | 'Enum' | 'EnumValue' | 'Service' | 'Method' | 'ExtensionRange'
 
 /**
  * Returns the bytes of the options, which do not depend on their spelling or order. The registry accepts options that

@@ -1,6 +1,6 @@
 /** Reads the XML parts of a workbook as streams, within limits. */
 import { crc32 } from 'node:zlib'
-import sax from 'sax'
+import sax, { type SAXParser, type Tag } from 'sax'
 import yauzl from 'yauzl'
 import { MIB } from '#broker/base/units'
 import { PayloadError } from '#broker/serde/payload-error'
@@ -75,7 +75,7 @@ export async function openWorkbookArchive(input: InputFile) {
   }
 }
 
-function createParser(handler: XmlHandler): sax.SAXParser {
+function createParser(handler: XmlHandler): SAXParser {
   const names: string[] = []
   let text = ''
   const addText = (piece: string) => {
@@ -88,7 +88,7 @@ function createParser(handler: XmlHandler): sax.SAXParser {
     onerror(error: Error) {
       throw error
     },
-    onopentag(tag: sax.Tag) {
+    onopentag(tag: Tag) {
       const name = tag.name.slice(tag.name.indexOf(':') + 1)
       handler.open?.(name, tag.attributes, names.at(-1))
       if (names.push(name) > MAX_DEPTH) throw new PayloadError(`its XML has more than ${MAX_DEPTH} levels`)

@@ -26,7 +26,8 @@ const OPERATORS: Readonly<Record<string, (a: bigint, b: bigint) => bigint | bool
 /** Returns the first word of a text. */
 export function parseWord(text: string): Word | undefined {
   const command = parse(`: ${text}`).commands[0]?.command
-  return command?.type === 'Command' && command.suffix.length === 1 ? command.suffix[0] : undefined
+  const [word, ...others] = command?.type === 'Command' ? command.suffix : []
+  return word?.type === 'Word' && others.length === 0 ? word : undefined
 }
 
 /** Calculates a text whose `$` are expanded. Returns null for a result that Loupe does not know. */

@@ -1,5 +1,5 @@
 /** The commands that change the shell itself. Source: the Bash manual, "Shell Builtin Commands". */
-import { type AssignmentPrefix, parse, type Word } from 'unbash'
+import { type Assignment, type CommandArgument, parse, type Word } from 'unbash'
 import { calculate } from './arithmetic.ts'
 import { isMissing, resolveName, testWords } from './conditions.ts'
 import { expandIndex, expandText, expandWords, splitText } from './expand.ts'
@@ -104,11 +104,12 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
 ])
 
 /** `prepare` runs after the expansion, so that `local x=$x` reads the outer variable. */
-export function assign(shell: Shell, node: AssignmentPrefix, prepare = () => {}): void {
-  const { name = '', append, index, array } = node
+export function assign(shell: Shell, node: Assignment, prepare = () => {}): void {
+  const { name, append, index, value: assigned } = node
   shell.track(() => {
-    const text = array === undefined ? expandText(shell, node.value) : ''
-    const entries = array?.flatMap((word) => toEntries(shell, name, word))
+    const text = assigned.type === 'Word' ? expandText(shell, assigned) : ''
+    const entries =
+      assigned.type === 'Word' ? undefined : assigned.elements.flatMap((word) => toEntries(shell, name, word))
     prepare()
     if (shell.cell(name).isReadOnly || shell.frames[0]?.get(name)?.isReadOnly)
       shell.giveUp(`a change of the read-only variable ${name}`)
@@ -117,7 +118,7 @@ export function assign(shell: Shell, node: AssignmentPrefix, prepare = () => {})
       append || index !== undefined || (entries === undefined && (shell.cell(name).items?.size ?? 0) > 1)
     const items = new Map(keepsItems ? shell.read(name) : null)
     if (entries === undefined) {
-      const key = index === undefined ? '0' : expandIndex(shell, name, index)
+      const key = index === undefined ? '0' : expandIndex(shell, name, index.text)
       items.set(key, (append ? (items.get(key) ?? '') : '') + text)
     }
     let next = Math.max(-1, ...[...items.keys()].map(Number)) + 1
@@ -131,7 +132,7 @@ export function assign(shell: Shell, node: AssignmentPrefix, prepare = () => {})
 }
 
 /** The arguments of `local` and its relatives are assignments, so they are not split. */
-export function declare(shell: Shell, program: string, words: readonly Word[]): Status {
+export function declare(shell: Shell, program: string, words: readonly CommandArgument[]): Status {
   const flags = words
     .filter(({ text }) => /^[-+]/.test(text))
     .map(({ text }) => text)
@@ -140,10 +141,9 @@ export function declare(shell: Shell, program: string, words: readonly Word[]): 
   if (words.length === 0) shell.print(shell.unknown('a list of variables'))
   const isLocal = !/export|readonly/.test(program) && !flags.includes('g') && shell.frames.length > 1
   for (const word of words.filter(({ text }) => !text.startsWith('-'))) {
-    const command = parse(word.text).commands[0]?.command
-    const assignment = command?.type === 'Command' ? command.prefix[0] : undefined
+    const assignment = word.type === 'Assignment' ? word : undefined
     const [texts, doubt] = shell.track(() =>
-      assignment ? [assignment.name ?? ''] : expandWords(shell, [word]),
+      word.type === 'Assignment' ? [word.name] : expandWords(shell, [word]),
     )
     if (doubt !== null) return shell.giveUp(doubt)
     for (const [name = '', value] of texts.map((text) => text.split(/=(.*)/s))) {
@@ -172,9 +172,9 @@ export function declare(shell: Shell, program: string, words: readonly Word[]): 
 function toEntries(shell: Shell, name: string, word: Word): [string | undefined, string][] {
   const command = word.text.startsWith('[') ? parse(name + word.text).commands[0]?.command : undefined
   const item = command?.type === 'Command' ? command.prefix[0] : undefined
-  return item?.index === undefined
+  return item?.type !== 'Assignment' || item.index === undefined || item.value.type !== 'Word'
     ? expandWords(shell, [word]).map((value) => [undefined, value])
-    : [[expandIndex(shell, name, item.index), expandText(shell, item.value)]]
+    : [[expandIndex(shell, name, item.index.text), expandText(shell, item.value)]]
 }
 
 /** Applies the options at the start of `args`, for `set` and for a new shell. Returns the other words. */

@@ -84,11 +84,12 @@ export function testWords(shell: Shell, words: readonly string[]): number {
 
 export function testExpression(shell: Shell, node: TestExpression): boolean {
   if (node.type === 'TestGroup') return testExpression(shell, node.expression)
-  if (node.type === 'TestNot') return !testExpression(shell, node.operand)
+  if (node.type === 'TestNot')
+    return testExpression(shell, node.operand) === (node.negations.length % 2 === 0)
   if (node.type === 'TestUnary') return testUnary(shell, node.operator, expandText(shell, node.operand))
   if (node.type === 'TestLogical') {
-    const left = testExpression(shell, node.left)
-    return left === (node.operator === '&&') ? testExpression(shell, node.right) : left
+    const isTrue = (operand: TestExpression) => testExpression(shell, operand)
+    return node.operator === '&&' ? node.operands.every(isTrue) : node.operands.some(isTrue)
   }
   const { operator, right } = node
   const left = expandText(shell, node.left)

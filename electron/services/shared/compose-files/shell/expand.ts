@@ -1,6 +1,6 @@
 /** Expands the words of a script. Source: the Bash manual, "Shell Expansions". */
 import path from 'node:path'
-import type { ParameterExpansionPart, ParsedScript, Word, WordPart } from 'unbash'
+import type { ParameterExpansionPart, ParameterOperation, ParsedScript, Word, WordPart } from 'unbash'
 import { calculate, parseWord } from './arithmetic.ts'
 import { Jump, LimitError, limitText, type Shell, toCell, UNKNOWN } from './shell.ts'
 
@@ -204,13 +204,22 @@ function expandFileNames(shell: Shell, pieces: readonly Piece[]): string[] {
 
 function toPieces(shell: Shell, word: Word | undefined, isQuoted = false): Piece[] {
   if (word === undefined) return []
-  const parts = word.parts ?? [{ type: 'Literal', text: word.text, value: word.value }]
+  const parts = word.parts ?? [
+    { type: 'Literal', text: word.text, value: word.value, pos: word.pos, end: word.end },
+  ]
   return parts.flatMap((part) => expandPart(shell, part, isQuoted))
 }
 
 function expandPart(shell: Shell, part: WordPart, isQuoted: boolean): Piece[] {
   const kind = isQuoted ? 'quoted' : 'split'
   switch (part.type) {
+    case 'Glob':
+      if (part.kind !== 'bracket') return [{ text: part.text, kind: 'bare' }]
+      return [
+        { text: '[', kind: 'bare' },
+        ...part.parts.flatMap((each) => expandPart(shell, each, isQuoted)),
+        { text: ']', kind: 'bare' },
+      ]
     case 'Literal':
       if (isQuoted) return [{ text: part.value, kind }]
       return part.text
@@ -245,15 +254,16 @@ function expandPart(shell: Shell, part: WordPart, isQuoted: boolean): Piece[] {
 type Parameter = Partial<ParameterExpansionPart> & { readonly parameter: string }
 
 function expandParameter(shell: Shell, part: Parameter, isQuoted: boolean): Piece[] {
-  const { parameter: name, operator = '', operand } = part
+  const { parameter: name, operation } = part
   const kind = isQuoted ? 'quoted' : 'split'
-  if (/^\$\{!\w+[*@]\}$/.test(part.text ?? '')) return [{ text: shell.unknown('a list of variables'), kind }]
-  const list = /^[@*]$/.exec(part.index ?? name)?.[0]
+  if (operation?.type === 'Names') return [{ text: shell.unknown('a list of variables'), kind }]
+  const list = /^[@*]$/.exec(part.index?.text ?? name)?.[0]
   let values = readParameter(shell, part, list !== undefined)
-  if (/^:?[-=+?]$/.test(operator)) {
+  if (operation?.type === 'Default') {
+    const { operator, operand } = operation
     const isSet = values.length > 0 && (values.join('') !== '' || !operator.startsWith(':'))
     // The operand that is not guessed can have effects.
-    if (shell.touched !== null && /\$\(|`/.test(operand?.text ?? '')) shell.giveUp(`the default of $${name}`)
+    if (shell.touched !== null && /\$\(|`/.test(operand.text)) shell.giveUp(`the default of $${name}`)
     if (operator.endsWith('+') ? isSet : !isSet) {
       if (operator.endsWith('?')) fail(shell)
       const pieces = toPieces(shell, operand, isQuoted).map(
@@ -264,19 +274,20 @@ function expandParameter(shell: Shell, part: Parameter, isQuoted: boolean): Piec
     }
     if (operator.endsWith('+')) values = []
   } else if (values.length === 0 && list === undefined && shell.readText('-u')) fail(shell)
-  else if (part.length)
+  else if (part.prefix === '#')
     values = [
       values.join().includes(UNKNOWN) ? UNKNOWN : String(list ? values.length : (values[0] ?? '').length),
     ]
-  else if (part.slice !== undefined) {
-    const [offset = 0, length] = [part.slice.offset, part.slice.length].map(
+  else if (operation?.type === 'Slice') {
+    const [offset = 0, length] = [operation.offset, operation.length].map(
       (word) => word && Number(expandArithmetic(shell, word.text)),
     )
     const cut = <Text extends string | string[]>(whole: Text) => whole.slice(offset).slice(0, length)
     values = [
       list ? cut(name === list ? [shell.readText('0') ?? '', ...values] : values) : cut(values[0] ?? ''),
     ].flat()
-  } else if (operator !== '') values = values.map((value) => transform(shell, value, part))
+  } else if (operation !== undefined)
+    values = values.map((value) => transform(shell, value, { name, operation }))
   if (list === undefined || (list === '*' && isQuoted))
     return [{ text: values.join(list ? (shell.readText('IFS') ?? ' ').charAt(0) : ''), kind }]
   return values.flatMap((text, index): Piece[] => [
@@ -295,9 +306,10 @@ function fail(shell: Shell): void {
 
 function readParameter(
   shell: Shell,
-  { parameter: name, index, indirect }: Parameter,
+  { parameter: name, index, prefix }: Parameter,
   isList: boolean,
 ): string[] {
+  const indirect = prefix === '!'
   if (name === '?') {
     shell.touched ??= shell.lastStatus.doubt
     return [String(shell.lastStatus.code)]
@@ -310,7 +322,7 @@ function readParameter(
     return entries.map(([key, value]) => (indirect ? key : value))
   }
   const position = /^[1-9]\d*$/.test(name) ? String(Number(name) - 1) : '0'
-  const key = index === undefined ? position : expandIndex(shell, name, index)
+  const key = index === undefined ? position : expandIndex(shell, name, index.text)
   const value =
     items.get(key) ??
     ([key, ...items.values()].join().includes(UNKNOWN) && shell.touched ? UNKNOWN : undefined)
@@ -323,10 +335,12 @@ function readParameter(
 function transform(
   shell: Shell,
   value: string,
-  { parameter, operator = '', operand, replace }: Parameter,
+  { name, operation }: { readonly name: string; readonly operation: ParameterOperation },
 ): string {
+  const { operator } = operation
+  const replace = operation.type === 'Replace' ? operation : undefined
   if (value.includes(UNKNOWN)) return UNKNOWN
-  const source = expandPattern(shell, replace?.pattern ?? operand)
+  const source = expandPattern(shell, 'operand' in operation ? operation.operand : replace?.pattern)
   if (/^(##?|%%?)$/.test(operator)) {
     const pattern = compileGlob(source)
     const isPrefix = operator.startsWith('#')
@@ -347,5 +361,5 @@ function transform(
     return value.replace(operator.length === 2 ? /.*/s : /./s, (text) =>
       operator.startsWith('^') ? text.toUpperCase() : text.toLowerCase(),
     )
-  return shell.unknown(`an expansion of $${parameter}`)
+  return shell.unknown(`an expansion of $${name}`)
 }

@@ -1,6 +1,6 @@
 /** Generated scripts against bash, in which `kafka-topics` is a function that prints its topic. */
 import { execFileSync, spawnSync } from 'node:child_process'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
@@ -177,8 +177,8 @@ const sample = (hasMystery: boolean) =>
     numRuns: caseCount(hasMystery ? 400 : 1_000),
   })
 
-it('creates exactly the topics that bash asks for, and doubts none', needsBash, () => {
-  const scripts = sample(false)
+it('creates exactly the topics that bash asks for, and doubts none', needsBash, async () => {
+  const scripts = await sample(false)
   const truths = askBash(scripts.map((script) => ({ script, answers: 0 })))
   for (const [index, script] of scripts.entries()) {
     const { topics, report } = evaluate(script)
@@ -186,22 +186,28 @@ it('creates exactly the topics that bash asks for, and doubts none', needsBash, 
   }
 })
 
-it('doubts each topic that depends on an unknown program, whatever that program answers', needsBash, () => {
-  const runs = sample(true).flatMap((script) => [0, 1, 2, 3].map((answers) => ({ script, answers })))
-  const truths = askBash(runs)
-  let certainCount = 0
-  for (const [index, { script, answers }] of runs.entries()) {
-    const { topics, doubts, report } = evaluate(script)
-    const truth = truths[index] ?? new Map<string, string>()
-    const message = `${script}\nanswers: ${answers}\n${report}`
-    const certain = [...topics].filter(([name]) => !doubts.has(name))
-    certainCount += certain.length
-    if (doubts.size === 0) expect(topics, message).toEqual(truth)
-    else expect(report, message).toContain('Doubtful')
-    for (const [name] of certain) expect(truth.has(name), `${name} in ${message}`).toBe(true)
-  }
-  expect(certainCount).toBeGreaterThan(runs.length / 2)
-})
+it(
+  'doubts each topic that depends on an unknown program, whatever that program answers',
+  needsBash,
+  async () => {
+    const runs = (await sample(true)).flatMap((script) =>
+      [0, 1, 2, 3].map((answers) => ({ script, answers })),
+    )
+    const truths = askBash(runs)
+    let certainCount = 0
+    for (const [index, { script, answers }] of runs.entries()) {
+      const { topics, doubts, report } = evaluate(script)
+      const truth = truths[index] ?? new Map<string, string>()
+      const message = `${script}\nanswers: ${answers}\n${report}`
+      const certain = [...topics].filter(([name]) => !doubts.has(name))
+      certainCount += certain.length
+      if (doubts.size === 0) expect(topics, message).toEqual(truth)
+      else expect(report, message).toContain('Doubtful')
+      for (const [name] of certain) expect(truth.has(name), `${name} in ${message}`).toBe(true)
+    }
+    expect(certainCount).toBeGreaterThan(runs.length / 2)
+  },
+)
 
 it.each([
   ['until kafka-topics --list; do sleep 1; done; make a', 't-a', ''],

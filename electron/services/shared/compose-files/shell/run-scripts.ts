@@ -1,9 +1,11 @@
 /** Evaluates the commands of a service without running anything. `shell.ts` explains how doubts spread. */
-import type { ArithmeticFor, Case, Command, For, Node, Redirect, While } from 'unbash'
+
+import type { ArithmeticFor, Case, Command, For, If, Redirection, While } from 'unbash'
 import { assertNever } from '#broker/base/assert'
 import { isStackOverflow } from '#broker/base/is-stack-overflow'
 import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import type { ComposeService } from '../compose-service.ts'
+import { parseWord } from './arithmetic.ts'
 import { assign, DECLARATION, declare } from './builtins.ts'
 import { openFile, resolveName, testExpression } from './conditions.ts'
 import { compileGlob, expandArithmetic, expandPattern, expandText, expandWords } from './expand.ts'
@@ -14,6 +16,7 @@ import {
   Jump,
   LimitError,
   MAX_DEPTH,
+  type Node,
   Shell,
   type Status,
   SUCCESS,
@@ -87,12 +90,14 @@ function runNode(shell: Shell, node: Node): Status {
   const toStatus = (isTrue: boolean) => ({ code: Number(!isTrue), doubt: shell.touched })
   switch (node.type) {
     case 'Statement': {
-      const body = (each: Shell) => withRedirects(each, node.redirects, () => run(each, [node.command]))
+      const body = (each: Shell) => run(each, [node.command])
       if (!node.background) return body(shell)
       const job = inSubshell(shell, (child) => body(Object.assign(child, { isBackground: true })))
       shell.container.jobDoubt ??= job.doubt ?? (job.code === 0 ? null : 'a job that fails')
       return SUCCESS
     }
+    case 'Redirected':
+      return withRedirects(shell, node.redirects, () => run(shell, [node.command]))
     case 'CompoundList':
       return run(shell, node.commands)
     case 'BraceGroup':
@@ -109,7 +114,8 @@ function runNode(shell: Shell, node: Node): Status {
     case 'ArithmeticCommand':
       return checkError(shell, toStatus(expandArithmetic(shell, node.body) !== '0'))
     case 'Pipeline': {
-      if (!node.negated) return checkError(shell, runPipeline(shell, node.commands))
+      const negationCount = node.prefixes.filter(({ type }) => type === 'Negation').length
+      if (negationCount % 2 === 0) return checkError(shell, runPipeline(shell, node.commands))
       const { code, doubt } = asCondition(shell, () => runPipeline(shell, node.commands))
       return { code: Number(code === 0), doubt }
     }
@@ -125,11 +131,7 @@ function runNode(shell: Shell, node: Node): Status {
           : choose(shell, status, [next, () => ({ ...status, code: status.code || 1 })])
       }, SUCCESS)
     case 'If':
-      return choose(
-        shell,
-        asCondition(shell, () => run(shell, [node.clause])),
-        [() => run(shell, [node.then]), () => run(shell, node.else ? [node.else] : [])],
-      )
+      return runIf(shell, node)
     case 'Case':
       return runCase(shell, node)
     case 'For':
@@ -138,11 +140,7 @@ function runNode(shell: Shell, node: Node): Status {
     case 'ArithmeticFor':
       return shell.until('break', () => runLoop(shell, node))
     case 'Function':
-      if (
-        node.redirects.length > 0 ||
-        (shell.doubt !== null && shell.functions.has(node.name.value)) ||
-        !shell.isTaken
-      )
+      if ((shell.doubt !== null && shell.functions.has(node.name.value)) || !shell.isTaken)
         shell.giveUp(`the function ${node.name.value}`)
       shell.functions.set(node.name.value, node.body)
       return SUCCESS
@@ -152,6 +150,17 @@ function runNode(shell: Shell, node: Node): Status {
     default:
       return assertNever(node)
   }
+}
+
+function runIf(shell: Shell, node: If): Status {
+  const branches = [node, ...node.elif]
+  const tryFrom = (index: number): Status => {
+    const branch = branches[index]
+    if (branch === undefined) return run(shell, node.else ? [node.else] : [])
+    const condition = asCondition(shell, () => run(shell, [branch.clause]))
+    return choose(shell, condition, [() => run(shell, [branch.then]), () => tryFrom(index + 1)])
+  }
+  return tryFrom(0)
 }
 
 function choose(
@@ -222,16 +231,23 @@ function runPipeline(shell: Shell, commands: readonly Node[]): Status {
   }
 }
 
-function runCommand(shell: Shell, { name, prefix, suffix, redirects }: Command): Status {
-  if (name !== undefined && DECLARATION.test(name.text)) return declare(shell, name.text, suffix)
+function runCommand(shell: Shell, { name, prefix, args, redirects }: Command): Status {
+  if (name !== undefined && DECLARATION.test(name.text)) return declare(shell, name.text, args)
+  const assignments = prefix.filter((each) => each.type === 'Assignment')
   shell.substitutionStatus = SUCCESS
   const [first, nameDoubt] = shell.track(() => expandWords(shell, name ? [name] : []))
   // Another value could be any command. The choice between two paths of a Kafka tool is common, and safe.
   if (nameDoubt !== null && !/kafka-[\w.-]{1,255}$/.test(first[0] ?? '')) shell.giveUp(nameDoubt)
   shell.touched = nameDoubt
-  const words = [...first, ...expandWords(shell, suffix)]
+  const words = [
+    ...first,
+    ...expandWords(
+      shell,
+      args.flatMap((each) => (each.type === 'Word' ? each : (parseWord(each.text) ?? []))),
+    ),
+  ]
   if (words.length === 0) {
-    for (const assignment of prefix) assign(shell, assignment)
+    for (const assignment of assignments) assign(shell, assignment)
     // `$(< file)` prints the file.
     const printInput = () =>
       redirects[0]?.operator === '<' ? runProgram(shell, ['cat']) : shell.substitutionStatus
@@ -246,18 +262,16 @@ function runCommand(shell: Shell, { name, prefix, suffix, redirects }: Command):
       if (words.join() === 'exec' && shell.stdout && shell.stdout !== stdout) shell.stdout.doubt ??= 'exec'
       return runProgram(shell, words)
     })
-  if (prefix.length === 0) return start()
+  if (assignments.length === 0) return start()
   const frame = new Map<string, Cell>()
   return withFrame(shell, frame, () => {
-    for (const each of prefix)
-      assign(shell, each, () =>
-        frame.set(each.name ?? '', { ...shell.cell(each.name ?? ''), isExported: true }),
-      )
+    for (const each of assignments)
+      assign(shell, each, () => frame.set(each.name, { ...shell.cell(each.name), isExported: true }))
     return start()
   })
 }
 
-function withRedirects(shell: Shell, redirects: readonly Redirect[], body: () => Status): Status {
+function withRedirects(shell: Shell, redirects: readonly Redirection[], body: () => Status): Status {
   const { stdin, stdout, stderr } = shell
   try {
     for (const redirect of redirects) shell.track(() => applyRedirect(shell, redirect))
@@ -267,27 +281,26 @@ function withRedirects(shell: Shell, redirects: readonly Redirect[], body: () =>
   }
 }
 
-function applyRedirect(
-  shell: Shell,
-  { operator, target, fileDescriptor, content = '', body, heredocQuoted }: Redirect,
-): void {
+function applyRedirect(shell: Shell, redirect: Redirection): void {
+  const { operator, descriptor } = redirect
   const isInput = operator.startsWith('<')
-  if (operator === '<<' || operator === '<<-') {
-    const parts = body?.parts?.filter((part) => part.type !== 'Literal' || part.text !== '')
+  if (redirect.type === 'HereDoc') {
+    const { body, delimiter } = redirect
+    const plainText = delimiter?.quoted ? body.text : body.text.replaceAll(/\\([$`\\])|\\\n/g, '$1')
     const text =
-      heredocQuoted || body === undefined || parts === undefined
-        ? heredocQuoted
-          ? content
-          : content.replaceAll(/\\([$`\\])|\\\n/g, '$1')
-        : parts
-            .map((part) =>
-              part.type === 'Literal' ? part.value : expandText(shell, { ...body, parts: [part] }),
-            )
-            .join('')
+      body.parts
+        ?.map((part) =>
+          part.type === 'Literal'
+            ? part.value
+            : expandText(shell, { ...body, type: 'Word', value: '', parts: [part] }),
+        )
+        .join('') ?? plainText
     shell.stdin = toCell(operator === '<<-' ? text.replaceAll(/^\t+/gm, '') : text, shell.touched)
     return
   }
-  const text = expandText(shell, target)
+  if (descriptor?.type === 'FileDescriptorVariable') shell.giveUp('a file descriptor in a variable')
+  const fileDescriptor = descriptor?.type === 'FileDescriptor' ? descriptor.value : undefined
+  const text = expandText(shell, redirect.target)
   if (fileDescriptor === 2) shell.stderr = text === '1' ? shell.stdout : null
   if ((fileDescriptor ?? Number(!isInput)) !== Number(!isInput)) return
   if (operator === '<<<') shell.stdin = toCell(`${text}\n`, shell.touched)
@@ -332,7 +345,7 @@ function runCase(shell: Shell, { word, items }: Case): Status {
 }
 
 function runFor(shell: Shell, { name, wordlist, body }: For): Status {
-  const values = wordlist.length > 0 ? expandWords(shell, wordlist) : [...(shell.read('@')?.values() ?? [])]
+  const values = wordlist ? expandWords(shell, wordlist) : [...(shell.read('@')?.values() ?? [])]
   const doubt = shell.touched
   const runRound = (value: string) => {
     shell.track(() => shell.write(name.value, value), doubt)

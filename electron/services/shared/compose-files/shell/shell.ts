@@ -3,7 +3,7 @@
  * follows a guess, and all that depends on the guess carries a doubt: the name of that cause. The way that was not
  * guessed is walked too, but only to find what else is in doubt. None of its effects count.
  */
-import type { Node } from 'unbash'
+import type { AndOr, CompoundList, PipelineNode, Statement } from 'unbash'
 import type { ComposeService } from '../compose-service.ts'
 
 /** Stands for text that only a running container knows. No shell can store this character. */
@@ -51,6 +51,8 @@ export interface Answer extends Partial<Status> {
 }
 
 /** What all shells of a container share. */
+export type Node = Statement | CompoundList | AndOr | PipelineNode
+
 export interface Container {
   readonly service: ComposeService
   /** Returns null for a program whose effect Loupe does not know. */

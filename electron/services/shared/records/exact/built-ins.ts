@@ -91,7 +91,7 @@ export function replaceBuiltIns(numbers: Numbers, operators: Operators): void {
     )
 }
 
-/** Node 20 has no access to the source text of JSON, so long numbers pass as marked strings. */
+/** Long numbers pass as marked strings, so a text without them needs no reviver. */
 export function replaceJson({ fromText, isExact }: Numbers, mark: string): void {
   const { JSON, Object, Reflect } = globalThis
   const { parse, stringify } = JSON

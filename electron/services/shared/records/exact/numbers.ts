@@ -124,7 +124,7 @@ export function createNumbers(mark: string) {
   const fromRatio = ([a, b]: Ratio): number | Exact => {
     if (a % b === 0n) return fromDigits(String(a / b), [a / b, 1n])
     let divisor = abs(b)
-    for (let rest = abs(a); rest !== 0n; ) [divisor, rest] = [rest, divisor % rest]
+    for (let rest = abs(a); rest !== 0n;) [divisor, rest] = [rest, divisor % rest]
     const ratio = [(b < 0n ? -a : a) / divisor, abs(b) / divisor] as const
     if (MAX_DENOMINATOR % ratio[1] === 0n)
       return fromDigits(cutZeros(formatFixed(ratio, ratio[1].toString(2).length)), ratio)

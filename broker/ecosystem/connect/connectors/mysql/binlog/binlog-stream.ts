@@ -53,7 +53,7 @@ export async function* readBinlog(
         notifier.notify()
       },
     })
-    for (let silentMs = 0; !signal.aborted; ) {
+    for (let silentMs = 0; !signal.aborted;) {
       // Bytes count, not events, because one large event can take long to arrive.
       const receivedBytes = flow.receivedBytes()
       if (queue.length === 0 && failure !== null) throw failure
