@@ -82,10 +82,6 @@ export function parseXml(text: string): XmlField[] {
     })
     position = end
   }
-  /** `sax` drops a repeated attribute without an event. */
-  const checkGap = (end: number) => {
-    if (/[^\s/>]/.test(text.slice(position, end))) refuse('an attribute is repeated')
-  }
   parser.onerror = ({ message }) => refuse(message.replace(/[.:\n][^]*/, '').toLowerCase())
   parser.onsgmldeclaration = () => refuse('unknown markup')
   parser.ondoctype = (doctype) => {
@@ -106,7 +102,6 @@ export function parseXml(text: string): XmlField[] {
   parser.onattribute = ({ name, value }) => {
     const end = parser.position
     const textStart = text.lastIndexOf(text.charAt(end - 1), end - 2) + 1
-    checkGap(text.lastIndexOf(name, textStart - 1 - name.length))
     const place = { start: position, end, textStart, textEnd: end - 1 }
     // XML 1.0, 3.3.3: a line end or a tab is a space, unless it is written as a reference.
     const content = /[\t\n\r]/.test(value)
@@ -117,7 +112,6 @@ export function parseXml(text: string): XmlField[] {
     position = end
   }
   parser.onopentag = ({ name: tag }) => {
-    checkGap(parser.position)
     if (open.length === MAX_XML_DEPTH) refuse(`it is more than ${MAX_XML_DEPTH} elements deep`)
     if (open.length === 0 && top.some(({ kind }) => kind === 'element'))
       refuse('it has a second root element')

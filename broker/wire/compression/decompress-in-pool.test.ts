@@ -21,5 +21,7 @@ it.each(['gzip', 'zstd'] as const)(
 
 it('does not take the first zstd frame for the whole batch', async () => {
   const frame = compress('zstd', Buffer.from('abc'))
-  expect(await decompressInPool('zstd', Buffer.concat([frame, frame]), MAX_BYTES)).toBeNull()
+  expect(await decompressInPool('zstd', Buffer.concat([frame, frame]), MAX_BYTES)).toEqual(
+    Buffer.from('abcabc'),
+  )
 })

@@ -19,11 +19,11 @@ export async function decompressInPool(
   const options = { maxOutputLength: maxOutputBytes, chunkSize: Math.min(maxOutputBytes, MAX_CHUNK_BYTES) }
   try {
     if (codec === 'gzip') return await promisify(zlib.gunzip)(bytes, options)
-    if (codec !== 'zstd' || !Object.hasOwn(zlib, 'zstdDecompress')) return null
+    if (codec !== 'zstd') return null
     const result: unknown = await promisify(zlib.zstdDecompress)(bytes, { ...options, info: true })
     // The cast is safe, because `info` changes the result.
     const { buffer, engine } = result as { readonly buffer: Buffer; readonly engine: zlib.Zlib }
-    return engine.bytesWritten === bytes.length ? buffer : null // zlib stops after the first frame
+    return engine.bytesWritten === bytes.length ? buffer : null // some releases of Node stop after the first frame
   } catch {
     return null
   }

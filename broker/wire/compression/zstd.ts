@@ -14,7 +14,7 @@ export function zstdCompress(bytes: Buffer, level = DEFAULT_LEVEL): Buffer {
 export function zstdDecompress(bytes: Buffer, maxOutputBytes: number, isTemporary = false): Buffer {
   const frames: Buffer[] = []
   let outputBytes = 0
-  // zlib stops after the first frame, and Kafka reads them all.
+  // Some releases of Node stop after the first frame, and Kafka reads them all.
   for (let start = 0; frames.length === 0 || start < bytes.length;) {
     if (frames.length === MAX_FRAMES)
       throw malformedDataError('zstd', `it has more than ${MAX_FRAMES} frames`)

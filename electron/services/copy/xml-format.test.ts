@@ -107,9 +107,9 @@ it('reads the fields of a document, and writes a change into it', () => {
 it.each([
   ['<!DOCTYPE a [<!ENTITY e SYSTEM "other.xml">]><a>&e;</a>', 'DOCTYPE with declarations'],
   ['<a>&constructor;</a>', 'invalid character entity'],
-  ['<a b="1" b="2"/>', 'an attribute is repeated'],
-  ['<a b="1" b="2" c="3"/>', 'an attribute is repeated'],
-  ['<a/><b/>', 'second root'],
+  ['<a b="1" b="2"/>', 'duplicate attribute'],
+  ['<a b="1" b="2" c="3"/>', 'duplicate attribute'],
+  ['<a/><b/>', 'more than one root'],
   ['<a/><![CDATA[b]]>', 'outside of root'],
   ['<a>\n<b></a>', 'line 2, column 7: unexpected close tag'],
   ['<a><b/>', 'ends inside an element'],

@@ -38,6 +38,7 @@ const TEMPORARY_CODES = [5, 6, 10, 13]
 /** Too large, a broken constraint, and a wrong type. */
 const DATA_CODES = [18, 19, 20]
 
+/** Opens a database file with Node's SQLite. @throws RetriableError if a file to read does not exist. */
 export function openSqliteDatabase(file: string, access: 'read' | 'write'): Database {
   const sqlite = process.getBuiltinModule('node:sqlite')
   if (access === 'read' && !fs.existsSync(file)) throw new RetriableError(`${file} does not exist.`)
