@@ -1,9 +1,13 @@
 import './styles/all.ts'
 import { createRoot } from 'react-dom/client'
+import { z } from 'zod'
 import { App } from './app/app.tsx'
 import { type BackendConnection, createBackendConnection } from './bridge/backend-connection.ts'
 import { createMessagePortTransport, readPreloadInfo, receivePort } from './bridge/message-port-transport.ts'
 import { openWebSocketTransport, socketUrl, takeToken } from './bridge/websocket-transport.ts'
+
+// The content security policy forbids the parsers that zod would compile.
+z.config({ jitless: true })
 
 const root = document.getElementById('root')
 if (root !== null) createRoot(root).render(<App connection={connectToBackend()} />)

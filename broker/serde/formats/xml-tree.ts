@@ -113,8 +113,6 @@ export function parseXml(text: string): XmlField[] {
   }
   parser.onopentag = ({ name: tag }) => {
     if (open.length === MAX_XML_DEPTH) refuse(`it is more than ${MAX_XML_DEPTH} elements deep`)
-    if (open.length === 0 && top.some(({ kind }) => kind === 'element'))
-      refuse('it has a second root element')
     position = parser.position
     const place = {
       start: parser.startTagPosition - 1,

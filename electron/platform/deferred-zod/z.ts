@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { buildDeferred, defer } from './deferred-schema.ts'
 
-export { coerce, iso, NEVER, prettifyError, regexes, ZodError } from 'zod'
+export { coerce, config, iso, NEVER, prettifyError, regexes, ZodError } from 'zod'
 
 export function toJSONSchema(schema: z.ZodType, options?: z.core.ToJSONSchemaParams): unknown {
   return z.toJSONSchema(buildDeferred(schema), options)

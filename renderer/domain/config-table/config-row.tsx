@@ -141,7 +141,7 @@ function ConfigValue({ config, canEdit, buttonRef, onEdit }: ConfigValueProps) {
       : config.value
   const content = (
     <>
-      {readableValue !== null && <span className="config-human">{readableValue}</span>}
+      {readableValue !== null && <span className="config-human">{readableValue}</span>}{' '}
       <span className={readableValue === null ? 'mono config-raw' : 'mono config-raw muted'}>{rawText}</span>
     </>
   )
@@ -165,7 +165,7 @@ function ConfigValue({ config, canEdit, buttonRef, onEdit }: ConfigValueProps) {
       type="button"
       className="config-value config-value--button"
       data-config={config.name}
-      aria-label={`Edit ${config.name}: ${readableValue === null ? '' : readableValue}${rawText}`}
+      aria-label={`Edit ${config.name}: ${readableValue === null ? '' : `${readableValue} `}${rawText}`}
       onClick={onEdit}
     >
       {content}
