@@ -170,7 +170,7 @@ export const PAGE_JOBS: readonly PageJob[] = [
     facts: 'group',
   },
   ...[
-    { name: 'topic', text: 'SELECT * FROM orders-j', option: /orders-json/ },
+    { name: 'topic', text: 'SELECT * FROM ordersj', option: /orders-json/ },
     { name: 'column', text: 'FROM "orders-json" SELECT amo', option: /amount/ },
   ].map(
     ({ name, text, option }): PageJob => ({

@@ -2,7 +2,8 @@
 
 import { z } from 'zod'
 import { type KafkaClient, systemRuntime } from '#broker'
-import { waitForLeaders } from '../../services/shared/cluster/wait-for-leaders.ts'
+import { assert } from '#broker/base/assert'
+import { waitUntil } from '#broker/base/wait-until'
 import { toKafkaAcl } from '../../services/shared/rights/acl-values.ts'
 import { inParallel } from '../../services/shared/runtime/in-parallel.ts'
 import { callRegistry } from '../generated-subjects.ts'
@@ -85,10 +86,15 @@ export async function fillCluster(servers: Servers, size: ClusterSize): Promise<
       }),
     ),
   )
-  await waitForLeaders(servers.client, topics, {
-    clock: systemRuntime.clock,
-    signal: new AbortController().signal,
-  })
+  // Apache Kafka needs longer for thousands of partitions than the services wait for a new topic.
+  const isKnown = async () =>
+    [...(await servers.client.metadata({ topics, fresh: true })).topics.values()].every(
+      ({ error, partitions }) => error === null && partitions.every(({ leaderId }) => leaderId >= 0),
+    )
+  assert(
+    await waitUntil(isKnown, { clock: systemRuntime.clock, timeoutMs: 120_000, intervalMs: 200 }),
+    'the topics have leaders',
+  )
   await fillRecords(servers, size)
   const commit = (groupId: string, names: readonly string[]) =>
     admin.alterGroupOffsets(
