@@ -47,10 +47,17 @@ export function openStdin(signal: AbortSignal): AsyncIterable<Buffer> {
   const stdin = requireStdin()
   if (stdin instanceof fs.ReadStream) return readRedirectedFile()
   const chunks = new PassThrough({ highWaterMark: READ_AHEAD_BYTES })
-  return addAbortSignal(
-    signal,
-    pipeline(stdin, chunks, () => {}),
-  ) // the returned stream reports errors
+  pipeline(stdin, chunks, () => {}) // `chunks` reports errors
+  return joinBuffered(addAbortSignal(signal, chunks))
+}
+
+/** Yields all that has arrived. A stream of Node 26 returns one chunk at a time, and each would cost a round trip. */
+export async function* joinBuffered(stream: Readable): AsyncGenerator<Buffer> {
+  for await (const first of stream) {
+    const chunks: Buffer[] = [first]
+    while (stream.readableLength > 0 && !stream.destroyed) chunks.push(stream.read())
+    yield chunks.length === 1 ? first : Buffer.concat(chunks)
+  }
 }
 
 /** A stream would take fresh memory for each chunk, which costs more CPU time than the read. */
