@@ -68,7 +68,7 @@ def _loupe_keep(request: pytest.FixtureRequest) -> Iterator[None]:
 
 
 @pytest.hookimpl(hookwrapper=True)
-def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any]:
     report = (yield).get_result()
     cluster = (getattr(item, "funcargs", None) or {}).get("loupe_cluster")
     if cluster and report.failed and report.when != "teardown":
