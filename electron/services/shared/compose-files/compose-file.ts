@@ -4,7 +4,7 @@ import { fieldsOf, isObject } from '#broker/base/objects'
 import { entriesOf, type Fields, listOf, merge, RESET_PREFIX, textOf, toLongSyntax } from './compose-merge.ts'
 import { ComposeService } from './compose-service.ts'
 import { parseYaml } from './compose-yaml.ts'
-import { isFile, readText, refuse, resolvePath } from './local-files.ts'
+import { isFile, listFolder, readText, refuse, resolvePath } from './local-files.ts'
 import { Marked } from './marked.ts'
 import { interpolate, parseEnvFile, type Variables } from './variables.ts'
 
@@ -62,7 +62,12 @@ function findFiles(folder: string, variables: Variables): string[] {
   if (names?.[0]) return names.map((name) => resolvePath(folder, name))
   const find = (list: readonly string[]) => list.map((name) => path.join(folder, name)).find(isFile)
   const file = find(FILE_NAMES)
-  return file === undefined ? [folder] : [file, find(OVERRIDE_NAMES) ?? []].flat()
+  if (file !== undefined) return [file, find(OVERRIDE_NAMES) ?? []].flat()
+  // The reader explains why a path that is no folder cannot be read.
+  if (listFolder(folder) === null) return [folder]
+  return refuse(
+    `The folder ${path.resolve(folder)} contains no Compose file. Loupe looked for ${FILE_NAMES.join(', ')}.`,
+  )
 }
 
 /** Without names, it reads `.env`. The variables of the place win over those of the files. */

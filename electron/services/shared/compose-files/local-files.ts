@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
-import { AppError } from '#contract/errors'
+import { AppError, type ErrorDetail } from '#contract/errors'
 import { decodeTextFile } from '#contract/logic/text/text-file'
 
 const MAX_FILE_BYTES = 2 * MIB
@@ -64,6 +64,6 @@ export function readLoopbackNames(): ReadonlySet<string> {
   return new Set(names.filter((name) => name !== '' && name !== '0.0.0.0'))
 }
 
-export function refuse(message: string): never {
-  throw new AppError('invalid-input', message)
+export function refuse(message: string, detail: ErrorDetail = {}): never {
+  throw new AppError('invalid-input', message, { detail })
 }

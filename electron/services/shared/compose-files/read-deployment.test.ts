@@ -299,3 +299,25 @@ it.each([
 ])('names the cause for %j', async (text, cause) => {
   await expect(read({ 'compose.yaml': text })).rejects.toThrow(cause)
 })
+
+it('names the files that it has read in a folder, and the services of the brokers', async () => {
+  const project = createTemporaryFolder()
+  const paths = ['compose.yaml', 'compose.override.yaml'].map((name) => path.join(project, name))
+  for (const [index, file] of paths.entries())
+    fs.writeFileSync(
+      file,
+      `services: { ${index === 0 ? 'events' : 'db'}: { image: ${index === 0 ? 'apache/kafka' : 'postgres'} } }`,
+    )
+  const source = { kind: 'compose', paths: [path.relative('.', project)], hasFreePorts: true } as const
+  expect(await readDeployment(source, {})).toMatchObject({ paths, brokerNames: ['events'] })
+})
+
+it('distinguishes a folder without a Compose file from a file without a broker', async () => {
+  const project = createTemporaryFolder()
+  const readProject = () => readDeployment({ kind: 'compose', paths: [project] }, {})
+  await expect(readProject()).rejects.toThrow(
+    `The folder ${project} contains no Compose file. Loupe looked for compose.yaml, compose.yml, docker-compose.yml, docker-compose.yaml.`,
+  )
+  fs.writeFileSync(path.join(project, 'compose.yml'), 'services: { db: { image: postgres } }')
+  await expect(readProject()).rejects.toMatchObject({ code: 'invalid-input', detail: { hasNoBroker: true } })
+})

@@ -42,7 +42,11 @@ export interface DeploymentSource {
 }
 
 export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports'> {
+  /** The absolute paths of the files that were read, without those that they include or extend. */
+  readonly paths: readonly string[]
   readonly brokers: number
+  /** The service of each broker, or its file for `server.properties`. The replicas of a service repeat its name. */
+  readonly brokerNames: readonly string[]
   readonly release: KafkaRelease | undefined
   readonly racks: readonly string[]
   readonly configs: Record<string, string>
@@ -65,7 +69,10 @@ export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports'>
   ): DeploymentReport
 }
 
-/** @throws AppError with code `invalid-input`, and a message that names the cause. */
+/**
+ * @throws AppError with code `invalid-input`, and a message that names the cause. If Compose files define no
+ * broker, its `detail.hasNoBroker` is true.
+ */
 export async function readDeployment(
   source: DeploymentSource,
   environment: NodeJS.ProcessEnv = process.env,
@@ -76,7 +83,7 @@ export async function readDeployment(
       refuse(`A listener binds to an IPv4 address such as 172.17.0.1, not to "${host}".`)
   const notes = new Notes()
   const variables = new Map(Object.entries(environment).map(([name, value = '']) => [name, value]))
-  const { brokers, release, setup, plan, portOwners, docker, hasDataVolume, reportRest } =
+  const { paths, brokers, release, setup, plan, portOwners, docker, hasDataVolume, reportRest } =
     source.kind === 'compose'
       ? readCompose(source, variables, notes)
       : readProperties(source.paths, variables, notes)
@@ -127,7 +134,9 @@ export async function readDeployment(
   return {
     ...services,
     clusterId,
+    paths,
     brokers: brokers.length,
+    brokerNames: brokers.map(({ name }) => name),
     release,
     racks,
     configs,

@@ -59,6 +59,7 @@ export function readCompose(
         `${files.join(', ')} has no Kafka broker that Loupe recognises. Its services are: ${services.map(({ name, image }) => `${name} (${image || 'no image'})`).join(', ') || 'none'}. A service that is built needs KAFKA_ADVERTISED_LISTENERS.`,
         ...notes.leftOut,
       ].join(' '),
+      { hasNoBroker: true },
     )
   const brokers = limitBrokers(
     members.flatMap(({ broker, service }) =>
@@ -161,6 +162,7 @@ export function readCompose(
   for (const { dependencies } of needed)
     for (const { service } of others) if (dependencies.includes(service.name)) needed.add(service)
   return {
+    paths: files.map((file) => path.resolve(file)),
     brokers,
     release,
     setup: cluster.setup,
@@ -216,6 +218,7 @@ export function readProperties(
   const brokers = limitBrokers(nodes.filter(isBroker), notes)
   if (brokers.length === 0) refuse(`${files.join(', ')} describes no broker: process.roles lacks "broker".`)
   return {
+    paths: files.map((file) => path.resolve(file)),
     brokers,
     release: undefined,
     setup: new Setup(),
