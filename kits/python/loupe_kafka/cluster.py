@@ -15,11 +15,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
-from http.client import HTTPConnection
+from http.client import GATEWAY_TIMEOUT, HTTPConnection
 from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
+from .awaitable import awaitable, disconnect_on_cancel, is_on_event_loop
 from .runtime import LoupeError, find_command
 
 WAIT_SECONDS = 30.0
@@ -27,6 +28,10 @@ WAIT_SECONDS = 30.0
 CALL_SECONDS = 120.0
 STOP_SECONDS = 30.0
 MAX_ERROR_LINES = 20
+BLOCKED_LOOP_ADVICE = (
+    "This wait blocked the event loop, so an application on that loop could not run. "
+    "Await the method whose name ends in _async instead."
+)
 
 
 @dataclass(frozen=True)
@@ -46,7 +51,10 @@ class Record:
 
 
 class Loupe:
-    """A cluster that ends with `close`, or with this process. `args` are flags of `loupe cluster`."""
+    """A cluster that ends with `close`, or with this process. `args` are flags of `loupe cluster`.
+
+    In a coroutine, await the methods whose names end in `_async`. The others block the event loop.
+    """
 
     def __init__(self, *args: str) -> None:
         self._token = secrets.token_hex()
@@ -204,6 +212,8 @@ class Loupe:
         connection = HTTPConnection("127.0.0.1", self.addresses["controlPort"], timeout=timeout)
         data = None if body is None else json.dumps(dict(body), separators=(",", ":"), ensure_ascii=False).encode()
         try:
+            connection.connect()
+            disconnect_on_cancel(connection.sock)
             connection.request(method, path, data, {"Authorization": f"Bearer {self._token}"})
             response = connection.getresponse()
             reply: dict[str, Any] = json.load(response)
@@ -212,8 +222,17 @@ class Loupe:
         finally:
             connection.close()
         if response.status != 200:
-            raise LoupeError(reply["error"])
+            advice = f"\n{BLOCKED_LOOP_ADVICE}" if response.status == GATEWAY_TIMEOUT and is_on_event_loop() else ""
+            raise LoupeError(reply["error"] + advice)
         return reply
+
+    wait_until_assigned_async = awaitable(wait_until_assigned)
+    wait_until_caught_up_async = awaitable(wait_until_caught_up)
+    wait_for_records_async = awaitable(wait_for_records)
+    records_async = awaitable(records)
+    audit_async = awaitable(audit)
+    produce_async = awaitable(produce)
+    call_async = awaitable(call)
 
     def _wait(self, goal: str, timeout: float, **fields: object) -> dict[str, Any]:
         return self.call("POST", f"/wait/{goal}", {**fields, "timeoutMs": round(timeout * 1000)})
