@@ -152,7 +152,7 @@ function explainLoss({ audit, fault, faultAtMs, progress }: FaultFacts): LossExp
     advice:
       fault === 'refused-write'
         ? 'Let the producer retry, check the result of each write, and do not commit an input whose write has failed.'
-        : 'Turn off automatic commits, and commit an input only after the broker has acknowledged its output.',
+        : 'Commit an input only after the broker has acknowledged its output. If your code commits, move the commit after that acknowledgement. If the client commits automatically, let it commit only finished inputs, or commit in your code instead.',
   }
 }
 

@@ -137,12 +137,14 @@ const FIXES: Readonly<Partial<Record<Problem, Settings>>> = {
     kafkajs: 'Remove retry: { retries: 0 }, and await send()',
   },
   'commits-early': {
-    Java: 'enable.auto.commit=false; producer.flush(); consumer.commitSync()',
-    Spring: 'Wait for the future of send() before the listener returns',
-    librdkafka: 'enable.auto.offset.store=false; store_offsets() in the delivery report',
+    Java: 'producer.flush() before consumer.commitSync(), with enable.auto.commit=false',
+    Spring: 'Wait for the future of send() before the listener acknowledges or returns',
+    librdkafka:
+      'flush() before commit(); with automatic commits, enable.auto.offset.store=false and store_offsets() in the delivery report',
     Sarama: 'Call session.MarkMessage after SendMessage has returned',
-    'franz-go': 'kgo.AutoCommitMarks(), with MarkCommitRecords after ProduceSync',
-    kafkajs: 'await producer.send() inside eachMessage',
+    'franz-go':
+      'ProduceSync before CommitRecords; with automatic commits, kgo.AutoCommitMarks() and MarkCommitRecords after ProduceSync',
+    kafkajs: 'await producer.send() inside eachMessage, before any commitOffsets()',
   },
   reprocessed: {
     Java: 'transactional.id with sendOffsetsToTransaction()',

@@ -30,7 +30,7 @@ export const OTHER_FIXES = {
     'stuck-record': DEAD_LETTERS,
     'reset-skipped': 'AIOKafkaConsumer(auto_offset_reset="earliest")',
     'refused-not-resent': 'await producer.send_and_wait(), and handle its error',
-    'commits-early': 'enable_auto_commit=False; await send_and_wait(); await consumer.commit()',
+    'commits-early': 'await send_and_wait() before consumer.commit(), with enable_auto_commit=False',
     reprocessed: 'transactional_id with send_offsets_to_transaction()',
     'poll-interval': 'Raise max_poll_interval_ms, and do not block the event loop',
     'rebalance-loop': 'Keep the consumer open, or set group_instance_id',
