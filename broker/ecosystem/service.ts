@@ -92,6 +92,8 @@ export interface HostedService {
   readonly isThreadRunning: boolean
   /** True if the running thread has accepted a connection. */
   readonly isUsed: boolean
+  /** True if a program other than Loupe has sent a request. A restart of the thread does not clear it. */
+  readonly wasCalled: boolean
   hasStoredWork(): Promise<boolean>
   /** Ends the thread and runs `work`, which may change what the service has stored. The port stays the same. */
   whileSuspended<Result>(work: () => Promise<Result>): Promise<Result>
@@ -136,6 +138,9 @@ export async function hostService<Settings extends ServiceSettings>(
     get isUsed() {
       return host.isUsed
     },
+    get wasCalled() {
+      return Atomics.load(host.calledFlag, 0) === 1
+    },
     hasStoredWork: async () => (await definition.hasStoredWork?.(settings)) ?? false,
     whileSuspended: (work) => host.whileSuspended(work),
     stop: async () => {
@@ -156,6 +161,8 @@ class ServiceHost<Settings extends ServiceSettings> {
   #isStopped = false
   /** The thread sets it to 1 at its first connection. */
   readonly #usedFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
+  /** The thread sets it to 1 at the first request of a program other than Loupe. */
+  readonly calledFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
   #suspension: Promise<void> | null = null
 
   constructor(definition: ServiceDefinition<Settings>, settings: Settings, options: HostOptions) {
@@ -233,7 +240,7 @@ class ServiceHost<Settings extends ServiceSettings> {
       Atomics.store(this.#usedFlag, 0, 0)
       const worker = await startWorker(entry, {
         name,
-        data: { ...this.#settings, port, usedFlag: this.#usedFlag },
+        data: { ...this.#settings, port, usedFlag: this.#usedFlag, calledFlag: this.calledFlag },
       })
       const [boundPort] = await once(worker.port, 'message')
       this.#options.onThread?.(worker)

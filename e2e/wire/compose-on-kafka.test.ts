@@ -132,6 +132,7 @@ it('keeps the data and the ports of a project only with --keep-data, and says so
       stdout: expect.stringContaining('stock'),
       stderr: expect.stringContaining('Using shop'),
     })
+    await withAdmin(`localhost:${port}`, (admin) => admin.fetchTopicOffsets('stock'))
     expect(await loupe.run(['clients', '--check', '--connection', 'shop'])).toMatchObject({ status: 0 })
   })
   expect(second.addresses).toEqual(first.addresses)

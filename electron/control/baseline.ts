@@ -6,14 +6,16 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { type HostedService, labOf } from '#broker'
 import { observeTest } from '#broker/applications/control/create-lab'
-import { type Finding } from '#broker/applications/model/application'
+import type { Application, Finding } from '#broker/applications/model/application'
 import type { AuditPosition } from '#broker/applications/model/audit'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { throwFirstError } from '#broker/client/failures'
 import { SERVICE_FILES } from '#broker/cluster/data-directory'
+import { SERVICE_NAMES, SERVICES } from '#broker/launch/start-services'
 import type { ResetResult } from '#broker/launch/test-control'
 import { AppError } from '#contract/errors'
 import { EMPTY_STATE, readState, restoreSettings } from './cluster-state.ts'
+import { type ClusterUse, toClusterUse } from './cluster-use.ts'
 import { listWork, mayHaveWork } from './list-work.ts'
 import { RecordBaseline } from './record-baseline.ts'
 import { resetCopy, withoutCopy } from './reset-copy.ts'
@@ -43,7 +45,7 @@ export class Baseline {
   #workOfFiles: ReadonlyMap<string, string> | undefined
   /** Where the logs began after the last reset. */
   #logStarts: readonly LogStart[] = []
-  #hasSeenClient = false
+  #earlierUse = toClusterUse([])
   readonly #findings = new BoundedCache<string, Finding>(MAX_FINDINGS)
   readonly #notes = new BoundedCache<string, null>(MAX_FINDINGS)
 
@@ -75,20 +77,20 @@ export class Baseline {
 
   /** The present findings, and those from before a reset: the serious ones, or with `all` every one, as a check needs. */
   async listFindings({ all }: { readonly all?: string | undefined }) {
-    const { findings, gaps, notes, hasSeenClient } = await observeTest(labOf(this.#test.cluster))
+    const { findings, gaps, notes, clients } = await observeTest(labOf(this.#test.cluster))
     const earlier = [...this.#findings.values()].filter(
       ({ severity }) => all !== undefined || severity === 'serious',
     )
     const result = { findings: [...earlier, ...findings], gaps }
     if (all === undefined) return result
     const allNotes = [...new Set([...this.#notes.keys(), ...notes])]
-    return { ...result, notes: allNotes, hasSeenClient: this.#hasSeenClient || hasSeenClient }
+    return { ...result, notes: allNotes, ...this.#addUse(clients) }
   }
 
   /** A reset and a restart forget the observations, which a check at the end still needs. */
   async rememberFindings(): Promise<void> {
-    const { findings, notes, hasSeenClient } = await observeTest(labOf(this.#test.cluster))
-    this.#hasSeenClient ||= hasSeenClient
+    const { findings, notes, clients } = await observeTest(labOf(this.#test.cluster))
+    this.#earlierUse = this.#addUse(clients)
     for (const note of notes) this.#notes.set(note, null)
     for (const finding of findings)
       this.#findings.set(`${finding.kind} ${finding.client} ${finding.subject}`, finding)
@@ -134,6 +136,17 @@ export class Baseline {
         ? { topic, partition, offset: start.offset }
         : []
     })
+  }
+
+  /** Returns the use since the start: that of the present clients, and that from before each reset. */
+  #addUse(clients: readonly Application[]): ClusterUse {
+    const { hasSeenClient, hasSeenWork } = toClusterUse(clients)
+    const called = SERVICE_NAMES.filter((name) => this.#test.services[name]?.wasCalled)
+    return {
+      hasSeenClient: hasSeenClient || this.#earlierUse.hasSeenClient,
+      hasSeenWork: hasSeenWork || this.#earlierUse.hasSeenWork,
+      calledServices: called.map((name) => SERVICES[name].name),
+    }
   }
 
   async #readLogStarts(): Promise<LogStart[]> {

@@ -16,7 +16,10 @@ import { parseFlags } from '../flags/parse-flags.ts'
 import { LONG_RUNNING_NODE_FLAGS } from '../launcher/run-program.mjs'
 import type { LocalAddress } from '../platform/local-address.ts'
 import type { Baseline } from './baseline.ts'
+import { describeMissingUse } from './cluster-use.ts'
+import { type ClusterAddresses, chooseVariables } from './cluster-variables.ts'
 import { canExplainFailure, describeFindings, describeNotes } from './describe-findings.ts'
+import { readEnvFile } from './read-env-file.ts'
 
 const RUN_PROGRAM = {
   name: 'loupe run',
@@ -24,7 +27,9 @@ const RUN_PROGRAM = {
   description:
     "Starts a temporary cluster with one broker on free ports, runs the command, and exits with the command's exit code.",
   flags: {
-    check: switchFlag('exit with 1 if the command succeeds, but a client has a serious finding'),
+    check: switchFlag(
+      'exit with 1 if the command succeeds, but a client has a serious finding, or no client has used the brokers',
+    ),
     'fail-on': listFlag('WHAT', 'like --check, but for a severity and higher, or for one kind of finding'),
     accept: listFlag('FILE', 'like --check, but accept the findings in this file'),
     'keep-failed': textFlag('DIR', 'after a failure, keep the data in a new folder in DIR, for "loupe app"'),
@@ -35,21 +40,14 @@ You can also pass the options of "loupe cluster", such as --apply, --compose, --
 
 The command receives KAFKA_BOOTSTRAP_SERVERS, SCHEMA_REGISTRY_URL, KAFKA_CONNECT_URL, KSQL_URL, KAFKA_REST_URL,
 LOUPE_CONTROL_URL and LOUPE_CONTROL_TOKEN; with --security, also KAFKA_CLIENT_PROPERTIES.
+A value from the environment or from .env is kept if it names this cluster, and replaced otherwise.
 LOUPE_RUN_CLUSTER is also set, so a loupe command that specifies no connection uses this cluster.
 
 Examples:
   loupe run --apply kafka.yaml --check -- go test ./...`,
 }
-/** The variable for each field of the cluster's JSON line. */
-const VARIABLES = {
-  bootstrap: 'KAFKA_BOOTSTRAP_SERVERS',
-  schemaRegistry: 'SCHEMA_REGISTRY_URL',
-  connect: 'KAFKA_CONNECT_URL',
-  ksql: 'KSQL_URL',
-  restProxy: 'KAFKA_REST_URL',
-  clientProperties: 'KAFKA_CLIENT_PROPERTIES',
-  passwordsFile: 'LOUPE_PASSWORDS_FILE',
-}
+const ADDRESS_QUESTION = 'If the command has Kafka clients, do they all use KAFKA_BOOTSTRAP_SERVERS?'
+const CHECK_ADVICE = 'If it has none, run it without a check.'
 const MAX_LINE_BYTES = 1_000_000
 /** As in a shell. */
 const NOT_FOUND_EXIT_CODE = 127
@@ -84,9 +82,11 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
     const line = cluster.stdout && (await readLines(cluster.stdout, MAX_LINE_BYTES).next()).value
     if (!line) return (await whenEnded)[0] || 1
     const addresses = JSON.parse(line)
-    for (const [field, name] of Object.entries(VARIABLES)) env[name] = addresses[field]
+    const { variables, notice } = chooseVariables(addresses, { environment: env, envFile: readEnvFile(env) })
+    if (notice !== null) note(notice)
     const exitCode = await runCommand(command, {
       ...env,
+      ...variables,
       LOUPE_CONTROL_URL: `http://127.0.0.1:${addresses.controlPort}`,
       LOUPE_RUN_CLUSTER: JSON.stringify({
         version: 1,
@@ -129,10 +129,7 @@ async function readOptions(argv: readonly string[], command: readonly string[]) 
 
 /** `bootstrap` can be a listener of a Compose file with its own logins, so this takes Loupe's own listener. */
 function toLocalAddress(
-  line: Partial<Record<keyof typeof VARIABLES, string>> & {
-    readonly brokers: readonly { readonly host: string; readonly port: number }[]
-    readonly controlPort: number
-  },
+  line: ClusterAddresses & { readonly controlPort: number },
   token: string,
 ): LocalAddress {
   return {
@@ -162,20 +159,19 @@ async function runCommand(
   }
 }
 
-/** Returns true if a finding fails the check, or if findings can be missing. */
+/** Returns true if the check fails. */
 function printReport(
-  { findings, gaps, hasSeenClient, notes: failureNotes }: Report,
+  { findings, gaps, notes: failureNotes, ...use }: Report,
   { check, exitCode }: { readonly check: Check | undefined; readonly exitCode: number },
 ): boolean {
-  const effect = check ? ', so there was nothing to check' : ''
-  if (!hasSeenClient && exitCode !== NOT_FOUND_EXIT_CODE)
-    note(`No client has connected${effect}. Does the command use KAFKA_BOOTSTRAP_SERVERS?`)
+  if (exitCode === NOT_FOUND_EXIT_CODE && !use.hasSeenClient) return check !== undefined
   for (const line of describeFindings(findings.filter((each) => check || canExplainFailure(each)))) note(line)
   if (exitCode !== 0) for (const line of describeNotes(failureNotes)) note(line)
-  if (check === undefined) return false
-  const { hasFailed, notes } = check.judge(findings)
-  for (const line of [...gaps, ...notes]) note(line)
-  return gaps.length > 0 || hasFailed
+  const verdict = check?.judge({ findings, use, isComplete: gaps.length === 0 })
+  for (const line of verdict ? [...gaps, ...verdict.notes] : [describeMissingUse(use)]) if (line) note(line)
+  if (!use.hasSeenWork && gaps.length === 0)
+    note(verdict ? `${ADDRESS_QUESTION} ${CHECK_ADVICE}` : ADDRESS_QUESTION)
+  return verdict?.hasFailed ?? false
 }
 
 function note(line: string): void {

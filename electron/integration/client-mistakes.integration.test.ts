@@ -268,7 +268,11 @@ it('fails the check for the chosen findings that nobody has accepted', async () 
   const file = path.join(folder, 'accepted.json')
   const finding = { kind: 'acks-1', client: 'metrics', subject: 'samples', severity: 'warning' } as const
   const fails = async (failOn: string[], accept: string[] = [], subject = 'samples') =>
-    (await readCheck({ 'fail-on': failOn, accept })).judge([{ ...finding, subject }]).hasFailed
+    (await readCheck({ 'fail-on': failOn, accept })).judge({
+      findings: [{ ...finding, subject }],
+      use: { hasSeenClient: true, hasSeenWork: true },
+      isComplete: true,
+    }).hasFailed
   const text = formatAcceptedFindings([
     { kind: 'acks-1', client: 'metrics', subject: 'samples', reason: 'Only samples' },
   ])

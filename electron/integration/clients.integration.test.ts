@@ -415,11 +415,17 @@ it('fails `loupe clients --check` after `loupe faults` has caused a duplicate', 
   const loupe = (line: string) =>
     fixture.run([...line.split(' '), '-b', cluster.bootstrap, '--control-port', String(control.port)])
   await cluster.clients.forget()
-  const { send } = await openApplication('checked')
+  const { send, producer } = await openApplication('checked')
+  expect(await loupe('clients --check')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('have at most logged in and asked for metadata. The check fails'),
+  })
+  await producer.send({ topic: 'checked', messages: [{ value: 'first' }] })
+  expect(await loupe('clients --check')).toMatchObject({ status: 0 })
+  await cluster.clients.forget()
   expect(
     await loupe('faults add --client checked --api Produce --times 1 --lose-answer --yes'),
   ).toMatchObject({ status: 0, stderr: expect.stringContaining('has not sent Produce yet') })
-  expect(await loupe('clients --check')).toMatchObject({ status: 0 })
   await send()
   expect(await loupe('clients --check')).toMatchObject({
     status: 1,

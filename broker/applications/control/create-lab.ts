@@ -159,7 +159,7 @@ export async function observeTest(lab: ApplicationLab) {
   const { findings, gaps, clients } = await lab.clients.list()
   const ledger = observersByLab.get(lab)?.ledger
   const notes = ledger === undefined ? [] : [...listNotes(ledger)]
-  return { findings, gaps, notes, hasSeenClient: clients.some(({ isOwn }) => !isOwn) }
+  return { findings, gaps, notes, clients }
 }
 
 function assign(observers: Observers, assignment: Assignment, cluster: LabCluster): void {

@@ -11,6 +11,20 @@ const RATE_SECONDS = 10
 const TREND_STEPS = 60
 const TIMELINE_STEPS = 150
 
+/** A health check sends these requests, and so does a client that has been created but is never used. */
+const PREPARING_APIS: ReadonlySet<string> = new Set([
+  'ApiVersions',
+  'SaslHandshake',
+  'SaslAuthenticate',
+  'Metadata',
+  'DescribeCluster',
+  'DescribeTopicPartitions',
+  'FindCoordinator',
+  'InitProducerId',
+  'GetTelemetrySubscriptions',
+  'PushTelemetry',
+])
+
 /** The operations that include another one, as in Kafka's authorizer. */
 const IMPLIED_BY: Readonly<Record<string, readonly string[]>> = {
   DESCRIBE: ['READ', 'WRITE', 'DELETE', 'ALTER'],
@@ -46,6 +60,7 @@ export function summarizeApplication(view: View): Application {
     framework: application.framework,
     principals: application.logins.map((user) => `User:${user}`),
     isOwn: application.isOwn,
+    hasWorked: tallies.subjects('request').some((api) => !PREPARING_APIS.has(api)),
     connectionCount: instances.reduce((sum, { connectionCount }) => sum + connectionCount, 0),
     instanceCount: isConnected ? Math.max(connectedIds.size, ...memberCounts) : 0,
     lastAtMs: application.lastAtMs,

@@ -137,6 +137,8 @@ export interface Application {
   readonly principals: readonly string[]
   /** True for a part of Loupe. Only its connections and writes are observed. */
   readonly isOwn: boolean
+  /** False while it has only connected, logged in and asked for metadata. */
+  readonly hasWorked: boolean
   readonly connectionCount: number
   /** A lower bound: outside a group, processes with one client id and one host look like one. */
   readonly instanceCount: number

@@ -2,6 +2,7 @@
 import { subscribe } from 'node:diagnostics_channel'
 import type { MessagePort } from 'node:worker_threads'
 import { createLogger } from '../../base/logger.ts'
+import { fieldsOf } from '../../base/objects.ts'
 import { runWorker } from '../../cluster/run-worker.ts'
 import { createClientRuntime } from '../../launch/client-runtime.ts'
 import { type InternalAccess } from '../../launch/internal-access.ts'
@@ -30,30 +31,44 @@ export function runService(
   name: string,
   open: (context: ServiceContext, access: ServiceAccess, port: MessagePort) => Promise<OpenService>,
 ): Promise<void> {
-  return runWorker<ServiceAccess & { readonly port: number; readonly usedFlag?: Int32Array }>(
-    async ({ usedFlag, ...data }, messagePort) => {
-      const service = await open(
-        {
-          bootstrapServers: data.bootstrapServers,
-          port: data.port,
-          containerHost: data.containers?.advertisedHost,
-          security: data.security && createServiceSecurity(data.security),
-          runtime: createClientRuntime(data.credentials),
-          logger: createLogger({
-            source: name,
-            level: 'error',
-            nowMs: () => systemClock.nowMs(),
-            sink: ({ source, message, fields }) =>
-              process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
-          }),
-        },
-        data,
-        messagePort,
-      )
-      // A channel reports only the sockets of its own thread.
-      if (usedFlag) subscribe('net.server.socket', () => Atomics.store(usedFlag, 0, 1))
-      messagePort.postMessage(service.port)
-      return service
-    },
-  )
+  return runWorker<
+    ServiceAccess & {
+      readonly port: number
+      readonly usedFlag?: Int32Array
+      readonly calledFlag?: Int32Array
+    }
+  >(async ({ usedFlag, calledFlag, ...data }, messagePort) => {
+    const service = await open(
+      {
+        bootstrapServers: data.bootstrapServers,
+        port: data.port,
+        containerHost: data.containers?.advertisedHost,
+        security: data.security && createServiceSecurity(data.security),
+        runtime: createClientRuntime(data.credentials),
+        logger: createLogger({
+          source: name,
+          level: 'error',
+          nowMs: () => systemClock.nowMs(),
+          sink: ({ source, message, fields }) =>
+            process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
+        }),
+      },
+      data,
+      messagePort,
+    )
+    // A channel reports only the sockets of its own thread.
+    if (usedFlag) subscribe('net.server.socket', () => Atomics.store(usedFlag, 0, 1))
+    if (calledFlag) watchCalls(calledFlag)
+    messagePort.postMessage(service.port)
+    return service
+  })
+}
+
+/** Sets the flag when a program other than Loupe sends a request, over HTTP/1.1 or HTTP/2. */
+function watchCalls(flag: Int32Array): void {
+  const noteCall = (message: unknown) => {
+    if (fieldsOf(fieldsOf(message)['headers'])['user-agent'] !== 'loupe') Atomics.store(flag, 0, 1)
+  }
+  subscribe('http.server.request.start', (message) => noteCall(fieldsOf(message)['request']))
+  subscribe('http2.server.stream.start', noteCall)
 }

@@ -5,6 +5,7 @@ import { describeLibrary } from '#broker/applications/model/describe-fault'
 import { advice, lacksNothing } from '#contract/caveat'
 import { AclFileKind } from '#contract/clients'
 import { AppError } from '#contract/errors'
+import { toClusterUse } from '../../control/cluster-use.ts'
 import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, clusterCommand, readCommand } from '../command.ts'
 import { choiceFlag, listFlag, switchFlag, textFlag } from '../flags.ts'
@@ -20,7 +21,9 @@ const list = readCommand({
   examples: ['clients', 'clients --check', 'clients --fail-on warning --accept accepted.json'],
   flags: {
     ...LAB_FLAGS,
-    check: switchFlag('exit with 1 on a serious finding, or if the result is incomplete'),
+    check: switchFlag(
+      'exit with 1 on a serious finding, an incomplete result, or if no application has used the cluster',
+    ),
     ...CHECK_FLAGS,
   },
   run: async (call) => {
@@ -42,14 +45,12 @@ const list = readCommand({
     )
 
     if (!call.flags.check && !check.isRequested) return 0
-    if (rows.length === 0)
-      call.terminal.note(
-        'No client has connected since the start or the last reset, so there was nothing to check.',
-      )
-    const { hasFailed, notes } = check.judge(findings)
+    const use = toClusterUse(clients)
+    const { hasFailed, notes } = check.judge({ findings, use, isComplete: lacksNothing(caveats) })
     for (const note of notes) call.terminal.note(note)
-    // A check passes only what it has seen.
-    return hasFailed || !lacksNothing(caveats) ? EXIT_CODES.failed : 0
+    if (isObserved && !use.hasSeenWork)
+      call.terminal.note('A check covers the time since the start or the last reset, and at most 24 hours.')
+    return hasFailed ? EXIT_CODES.failed : 0
   },
 })
 

@@ -1,9 +1,10 @@
-/** Decides which findings fail `loupe clients --check` and `loupe run --check`. */
+/** Decides whether `loupe clients --check` and `loupe run --check` fail. */
 import fs from 'node:fs/promises'
 import { FINDING_KINDS } from '#broker/applications/model/application'
 import { describeError } from '#broker/base/logger'
 import { type AcceptedFinding, parseAcceptedFindings } from '#contract/logic/health/accepted-findings'
 import { decodeTextFile } from '#contract/logic/text/text-file'
+import { type ClusterUse, describeMissingUse } from '../../control/cluster-use.ts'
 import { UsageError } from '../../flags/options.ts'
 import { type FlagValues, listFlag, parseChoice } from '../flags.ts'
 
@@ -16,16 +17,26 @@ export const CHECK_FLAGS = {
 
 type CheckedFinding = Readonly<Record<'kind' | 'severity' | 'client' | 'subject', string>>
 
+interface Observations {
+  readonly findings: readonly CheckedFinding[]
+  readonly use: ClusterUse
+  /** False if clients or findings can be missing. The caller prints the reason. */
+  readonly isComplete: boolean
+}
+
 export interface Check {
   /** True if one of `CHECK_FLAGS` was given. */
   readonly isRequested: boolean
-  judge(findings: readonly CheckedFinding[]): {
+  judge(observations: Observations): {
     readonly hasFailed: boolean
     readonly notes: readonly string[]
   }
 }
 
-/** A serious finding always fails, unless it is accepted. @throws UsageError. */
+/**
+ * A serious finding always fails, unless it is accepted. A check passes only what it has seen, so it also fails if the
+ * observations are incomplete, or if no application has used the brokers. @throws UsageError.
+ */
 export async function readCheck(flags: FlagValues<typeof CHECK_FLAGS>): Promise<Check> {
   const choices = flags['fail-on']
     .flatMap((text) => text.split(','))
@@ -37,18 +48,22 @@ export async function readCheck(flags: FlagValues<typeof CHECK_FLAGS>): Promise<
     kind === finding.kind && client === finding.client && (subject ?? finding.subject) === finding.subject
   return {
     isRequested: choices.length + flags.accept.length > 0,
-    judge: (findings) => ({
-      hasFailed: findings.some(
+    judge: ({ findings, use, isComplete }) => {
+      const missingUse = isComplete ? describeMissingUse(use) : null
+      const hasProblem = findings.some(
         (finding) =>
           (failing.includes(finding.severity) || failing.includes(finding.kind)) &&
           !accepted.some((entry) => covers(entry, finding)),
-      ),
-      notes: accepted.map((entry) =>
+      )
+      const notes = accepted.map((entry) =>
         findings.some((finding) => covers(entry, finding))
           ? `Accepted: ${entry.kind} of ${entry.client}. ${entry.reason}`
           : `Accepted, but not seen: ${entry.kind} of ${entry.client}.`,
-      ),
-    }),
+      )
+      if (missingUse !== null)
+        notes.push(`${missingUse} The check fails, because there was nothing to check.`)
+      return { hasFailed: hasProblem || !isComplete || !use.hasSeenWork, notes }
+    },
   }
 }
 

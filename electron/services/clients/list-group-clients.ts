@@ -36,6 +36,7 @@ export async function listGroupClients(
     framework: null,
     principals: [],
     isOwn: false,
+    hasWorked: true,
     connectionCount: members.length,
     instanceCount: members.length,
     lastAtMs: 0,
