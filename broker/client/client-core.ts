@@ -70,6 +70,7 @@ export class ClientCore {
   readonly coordinators: Coordinators
   /** The transaction coordinators. `coordinators` contains the group coordinators. */
   readonly transactionCoordinators: Coordinators
+  readonly #usesHiddenApis: boolean
   readonly #bootstrapEndpoints: readonly Endpoint[]
   readonly #metadata: MetadataCache
   readonly #closeController = new AbortController()
@@ -81,6 +82,7 @@ export class ClientCore {
     this.logger = options.logger ?? silentLogger
     this.requestTimeoutMs = options.requestTimeoutMs ?? DEFAULT_REQUEST_TIMEOUT_MS
     this.includesAuthorizedOperations = options.includesAuthorizedOperations ?? false
+    this.#usesHiddenApis = options.usesHiddenApis ?? false
     this.linkPace = options.linkPace ?? null
     this.followerUse = options.followerUse ?? 'none'
     this.#bootstrapEndpoints = parseBootstrapServers(options.bootstrapServers)
@@ -225,7 +227,11 @@ export class ClientCore {
     const usualName = this.monitor !== null && isForwarded(api) ? FORWARDED_CONNECTION : SHARED_CONNECTION
     const connectionName = options.connectionName ?? usualName
     const openConnection = await this.open(options.broker, connectionName, scope)
-    const version = openConnection.versions.selectVersion(api, options.maxVersion)
+    const { versions } = openConnection
+    const version =
+      this.#usesHiddenApis && !versions.has(api)
+        ? api.minVersion
+        : versions.selectVersion(api, options.maxVersion)
     const fullTimeoutMs = this.requestTimeoutMs + (options.waitMs ?? 0)
     const requestScope = this.linkPace === null ? null : this.scope({ timeoutMs: fullTimeoutMs })
     scope.signal.throwIfAborted()

@@ -21,6 +21,11 @@ export interface KafkaClientOptions {
   readonly requestTimeoutMs?: number
   /** If true, the metadata of each topic and the description of each group have their `authorizedOperations`. */
   readonly includesAuthorizedOperations?: boolean
+  /**
+   * If true, the client also uses an API that the broker does not advertise. Only for a local cluster, which supports every
+   * API even if it acts as an older release.
+   */
+  readonly usesHiddenApis?: boolean
   /** Adapts all time limits of the client to its network. By default, they are fixed. */
   readonly linkPace?: LinkPace | null
   /**

@@ -27,6 +27,11 @@ class BrokerVersions {
     this.features = new Map(response.finalizedFeatures.map((entry) => [entry.name, entry.maxVersionLevel]))
   }
 
+  /** True if the broker advertises the API. */
+  has({ key }: Pick<AnyApiCodec, 'key'>): boolean {
+    return this.#versionRangeByApiKey.has(key)
+  }
+
   /**
    * Returns the highest version that the client and the broker support, up to `maxVersion`. @throws KafkaError
    * UNSUPPORTED_VERSION if there is no such version.
