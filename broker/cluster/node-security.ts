@@ -110,7 +110,7 @@ export interface NodeSecurity {
    * Passwords by user name. PLAIN accepts these users. The controller also stores SCRAM credentials for these users.
    */
   readonly users: Readonly<Record<string, string>>
-  /** Further users, each with one mechanism. */
+  /** Further users, each with one mechanism. Only a new cluster creates them. */
   readonly scramUsers?: readonly ScramUser[] | undefined
 }
 

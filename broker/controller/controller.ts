@@ -62,6 +62,8 @@ export interface ControllerSettings {
    * admin client has set.
    */
   readonly initialCredentials: readonly UserScramCredentialRecord[]
+  /** SCRAM credentials that only a new cluster gets, like those of `kafka-storage format --add-scram`. */
+  readonly bootstrapCredentials: readonly UserScramCredentialRecord[]
 }
 
 /** Updates the metadata image, and runs commands while it is the active controller. */
@@ -145,9 +147,12 @@ export class Controller implements QuorumListener {
       (image) => ({
         records: [
           ...initialFeatureRecords(image, this.settings.release),
-          ...this.settings.initialCredentials
-            .filter((credential) => isMissingOrOutdated(image, credential))
-            .map((credential) => ({ type: 'UserScramCredentialRecord' as const, ...credential })),
+          ...[
+            ...(image.features.size === 0 ? this.settings.bootstrapCredentials : []),
+            ...this.settings.initialCredentials.filter((credential) =>
+              isMissingOrOutdated(image, credential),
+            ),
+          ].map((credential) => ({ type: 'UserScramCredentialRecord' as const, ...credential })),
         ],
         response: null,
       }),

@@ -99,7 +99,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
         : null,
       staticConfigs: options.configs,
       release: options.release,
-      initialCredentials: await createInitialCredentials(options),
+      ...(await createInitialCredentials(options)),
     },
     quorum,
     logger: logger.child('controller'),

@@ -1,6 +1,6 @@
 /** The credentials that a node uses for its own connections, and the credentials of the configured users. */
 import type { Runtime } from '../base/runtime.ts'
-import { usesSasl, usesTls } from '../cluster/node-security.ts'
+import { type ScramUser, usesSasl, usesTls } from '../cluster/node-security.ts'
 import { securitySettingsFrom } from '../config/security-settings.ts'
 import { type ClientAccess, createSecuredNetwork } from '../net/secured-network.ts'
 import { createScramCredential, SCRAM_MECHANISMS, type ScramName } from '../security/sasl/scram.ts'
@@ -40,17 +40,21 @@ export function withCredentials(runtime: Runtime, destination: Destination, opti
  * Creates SCRAM credentials for the configured users. The salt is deterministic, so that the controller can distinguish
  * these credentials from credentials that a client has set with AlterUserScramCredentials.
  */
-export async function createInitialCredentials({
-  security,
-  clusterId,
-}: NodeOptions): Promise<readonly UserScramCredentialRecord[]> {
+export async function createInitialCredentials({ security, clusterId }: NodeOptions) {
   const mechanisms = Object.keys(SCRAM_MECHANISMS) as ScramName[] // The cast is safe, because the keys of `SCRAM_MECHANISMS` are the mechanism names.
-  const users = [
-    ...Object.entries(security?.users ?? {}).flatMap(([name, password]) =>
-      mechanisms.map((mechanism) => ({ name, mechanism, password })),
-    ),
-    ...(security?.scramUsers ?? []),
-  ]
+  const users = Object.entries(security?.users ?? {}).flatMap(([name, password]) =>
+    mechanisms.map((mechanism) => ({ name, mechanism, password })),
+  )
+  return {
+    initialCredentials: await createRecords(users, clusterId),
+    bootstrapCredentials: await createRecords(security?.scramUsers ?? [], clusterId),
+  }
+}
+
+async function createRecords(
+  users: readonly ScramUser[],
+  clusterId: string,
+): Promise<readonly UserScramCredentialRecord[]> {
   const records: UserScramCredentialRecord[] = []
   for (const { name, mechanism, password } of users) {
     const credential = await createScramCredential(mechanism, password, Buffer.from(clusterId + name))

@@ -68,6 +68,7 @@ export async function openController(
       release: NEWEST_RELEASE,
       staticConfigs: new Map(),
       initialCredentials: [],
+      bootstrapCredentials: [],
     },
     quorum: new QuorumDriver({
       nodeId: CONTROLLER_ID,
