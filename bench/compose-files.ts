@@ -13,11 +13,12 @@ const CLUSTER = path.join(import.meta.dirname, '../dist/main/cluster.js')
 const KCAT_TIMEOUT_MS = 30_000
 
 /** Logs in as the file's first user. The certificates of a public file have often expired. */
-function toKcatOptions({ listeners: [listener], scramUsers }: Deployment): string[] {
+function toKcatOptions({ listeners: [listener], scramUsers, evaluate }: Deployment): string[] {
+  const stepUsers = evaluate().setup.steps.flatMap((step) => (step.kind === 'set-password' ? step.user : []))
   const [plain] = Object.entries(listener?.logins?.plainUsers ?? {})
   const user = plain
     ? { name: plain[0], password: plain[1], mechanism: 'PLAIN' }
-    : scramUsers.find(({ mechanism }) => listener?.logins?.mechanisms.includes(mechanism))
+    : [...scramUsers, ...stepUsers].find(({ mechanism }) => listener?.logins?.mechanisms.includes(mechanism))
   return [
     `security.protocol=${listener?.protocol}`,
     'enable.ssl.certificate.verification=false',

@@ -33,6 +33,9 @@ const APPLICATIONS_VERSION = 1
 /** The subdirectory with the passwords and certificates of a secured cluster. */
 export const SECURITY_FOLDER = 'security'
 
+/** The subdirectory with the files that point the containers of a Compose project at the cluster. */
+export const COMPOSE_FOLDER = 'compose-override'
+
 /** Files and subdirectories that belong to the cluster, except the lock file and the node directories. */
 const CLUSTER_FILES: readonly string[] = [
   DESCRIPTION_FILE,
@@ -40,6 +43,7 @@ const CLUSTER_FILES: readonly string[] = [
   BROKERS_FILE,
   APPLICATIONS_FILE,
   SECURITY_FOLDER,
+  COMPOSE_FOLDER,
 ]
 
 /** What the services beside the brokers and the demo store (`start-services.ts`). It has no meaning without the topics. */
@@ -77,12 +81,15 @@ export interface ClusterDescription {
 export class DataDirectory {
   readonly path: string
   readonly description: ClusterDescription
+  /** True if no node had stored anything when the directory was locked. */
+  readonly isNew: boolean
   readonly #unlock: () => void
   #isReleased = false
 
   private constructor(directory: string, description: ClusterDescription, unlock: () => void) {
     this.path = directory
     this.description = description
+    this.isNew = !fs.readdirSync(directory).some((name) => NODE_DIRECTORY_PATTERN.test(name))
     this.#unlock = unlock
   }
 

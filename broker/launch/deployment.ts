@@ -2,8 +2,10 @@
  * What a Compose file or a `server.properties` adds to a local cluster. The file's listeners stand beside Loupe's own
  * listener, on which the brokers, the services and the app reach the cluster whatever the file says.
  */
+
 import type { LocalCluster } from '../cluster/local-cluster.ts'
 import type { ListenerSettings, ScramUser } from '../cluster/node-security.ts'
+import type { CompatibilityLevel } from '../ecosystem/registry/registry-types.ts'
 import type { ServiceName } from './start-services.ts'
 
 /** Loupe's own super user in such a cluster. Many files define an `admin`, with rights of their own. */
@@ -17,16 +19,19 @@ export interface DeploymentAccess {
   readonly clusterId?: string | undefined
   /** What the image sets although the file does not. Kafka's defaults apply to all other configs. */
   readonly imageConfigs: Readonly<Record<string, string>>
+  /** The users of a new cluster. Stored data keeps its own. */
   readonly scramUsers: readonly ScramUser[]
   /** 0 selects a free port. The services ask for no login, as in a Compose file. */
   readonly servicePorts: Readonly<Partial<Record<ServiceName, number>>>
+  /** The registry's compatibility level until a client sets one. */
+  readonly compatibility?: CompatibilityLevel | undefined
 }
 
 /** What Loupe has made of a file, as sentences. */
 export interface DeploymentReport {
   readonly taken: readonly string[]
   readonly leftOut: readonly string[]
-  /** Which services stay with Docker, and how they reach the cluster. */
+  /** Empty, or a sentence that names the services that stay with Docker, the command that starts them, and remarks. */
   readonly docker: readonly string[]
 }
 

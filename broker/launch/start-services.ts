@@ -78,7 +78,10 @@ export async function startServices(
     readonly restProxy?: RestProxyOptions | undefined
     /** Its ports win over `port`. A service that it lacks takes a free port, and leaves the usual one to Docker. */
     readonly deployment?:
-      | { readonly servicePorts: Readonly<Partial<Record<ServiceName, number>>> }
+      | {
+          readonly servicePorts: Readonly<Partial<Record<ServiceName, number>>>
+          readonly compatibility?: ServiceAccess['defaultCompatibility']
+        }
       | undefined
   },
 ): Promise<ClusterServices> {
@@ -100,6 +103,7 @@ export async function startServices(
           schemaRegistry,
           markerFile,
         },
+        defaultCompatibility: deployment?.compatibility,
         restProxy: { ...restProxy, schemaRegistry },
         ksql: {
           ...ksql,

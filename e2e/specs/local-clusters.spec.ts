@@ -98,7 +98,9 @@ test('starts the cluster of a Compose file, says what it left out, and hands its
   await page.keyboard.press('Enter')
   await expect(page.getByRole('button', { name: 'Connection: shop' })).toBeVisible()
   await expect(page.getByText('zookeeper: not needed.')).toBeVisible(START)
-  await expect(page.getByText('and turn on "Reachable from containers".')).toBeAttached()
+  await expect(page.getByText('Loupe does not run billing.')).toBeAttached()
+  await expect(page.getByText(/^docker compose -f .* up -d billing$/)).toBeAttached()
+  await expect(page.getByRole('button', { name: 'Copy the command' })).toBeInViewport()
   await saveScreenshotVariants(page, 'local-clusters-compose')
   await expectAccessible(page)
   await withKafkaClient(`localhost:${port}`, async (client) =>

@@ -58,7 +58,7 @@ services:${broker(0)}${broker(1)}
     image: confluentinc/cp-kafka:7.4.0
     command: >
       bash -c "kafka-topics --create --topic orders --partitions 2 --replication-factor 1 &&
-      kafka-topics --create --topic broken --config no.such=1 &&
+      kafka-topics --create --topic broken --config no.such=1;
       kafka-configs --alter --add-config 'SCRAM-SHA-256=[password=s]' --entity-type users --entity-name shop &&
       kafka-acls --add --allow-principal User:shop --producer --topic orders"
 `,
@@ -69,7 +69,9 @@ it("serves the file's users, ACLs, topics and registry at its ports, also after 
   const cluster = await startCluster({ compose: folder })
   onTestFinished(() => cluster.stop())
   expect(cluster.bootstrap).toBe(`localhost:${ports[0]},localhost:${ports[1]}`)
-  expect(cluster.report?.leftOut.join()).toContain('The topic broken, which the cluster refuses')
+  expect(cluster.report?.leftOut.join()).toContain(
+    'A command for the topic "broken" fails: the cluster refuses it',
+  )
   for (let test = 0; test < 2; test += 1) {
     const sent = await send({ mechanism: 'scram-sha-256', username: 'shop', password: 's' }, 'orders')
     expect(sent.map(({ baseOffset }) => baseOffset)).toEqual(['0', '0'])

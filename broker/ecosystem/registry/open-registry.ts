@@ -12,7 +12,7 @@ import { keyRoutes } from './key-routes.ts'
 import { Registry } from './registry.ts'
 import { errorBody, RegistryError } from './registry-error.ts'
 import { registryRoutes } from './registry-routes.ts'
-import { SCHEMAS_TOPIC, SchemaLog } from './schema-log.ts'
+import { SCHEMAS_TOPIC, SchemaLog, type SchemaLogOptions } from './schema-log.ts'
 
 const MAX_BODY_BYTES = 4 * MIB
 const MAX_CONNECTIONS = 256
@@ -25,7 +25,13 @@ const READ_ONLY_POST_PATHS = /\/subjects\/\{subject\}$|\/compatibility\//
  * the `_schemas` topic on the first write. Rejects with `EADDRINUSE` if the port is in use.
  */
 export async function openRegistry(
-  { port, logger, security, containerHost, ...options }: ServiceContext,
+  {
+    port,
+    logger,
+    security,
+    containerHost,
+    ...options
+  }: ServiceContext & Pick<SchemaLogOptions, 'defaultCompatibility'>,
   wrapRoute = (route: HttpRoute) => route,
 ): Promise<OpenService> {
   const schemaLog = new SchemaLog({ ...options, logger })

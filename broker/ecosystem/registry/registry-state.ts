@@ -34,6 +34,11 @@ export class RegistryState {
   readonly #contexts = new Set<string>()
   readonly #entries = new Map<string, RegistryEntry>()
   readonly #changedSubjects = new Set<string>()
+  readonly #defaultLevel: CompatibilityLevel
+
+  constructor(defaultLevel = DEFAULT_COMPATIBILITY_LEVEL) {
+    this.#defaultLevel = defaultLevel
+  }
 
   entry(key: string): RegistryEntry | undefined {
     return this.#entries.get(key)
@@ -204,7 +209,7 @@ export class RegistryState {
       ...this.#configs.get(contextKeyOf(subject)),
     }
     const config = { ...inheritedConfig, ...this.#configs.get(subject) }
-    return { ...config, compatibilityLevel: config.compatibilityLevel ?? DEFAULT_COMPATIBILITY_LEVEL }
+    return { ...config, compatibilityLevel: config.compatibilityLevel ?? this.#defaultLevel }
   }
 
   effectiveMode(subject: string): RegistryMode {

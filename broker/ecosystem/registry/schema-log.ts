@@ -16,6 +16,7 @@ import type { Acl } from '../../security/acl.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { decodeChange, encodeChange, type RegistryChange } from './registry-record.ts'
 import { RegistryState } from './registry-state.ts'
+import type { CompatibilityLevel } from './registry-types.ts'
 
 /** The topic that stores the schemas. Confluent's registry uses the same name. */
 export const SCHEMAS_TOPIC = '_schemas'
@@ -44,6 +45,8 @@ export interface SchemaLogOptions {
   readonly bootstrapServers: readonly string[]
   readonly runtime: KafkaClientOptions['runtime']
   readonly logger: Logger
+  /** Like Confluent's `schema.compatibility.level`, it applies only while the topic contains no global level. */
+  readonly defaultCompatibility?: CompatibilityLevel | undefined
 }
 
 interface ComputedWrite {
@@ -54,7 +57,7 @@ interface ComputedWrite {
 
 /** Replays `_schemas` into `state`, and appends the changes of this registry to that topic. */
 export class SchemaLog {
-  readonly state = new RegistryState()
+  readonly state: RegistryState
   readonly #options: SchemaLogOptions
   readonly #client: KafkaClient
   readonly #reader: CompactedTopicReader
@@ -68,6 +71,7 @@ export class SchemaLog {
 
   constructor(options: SchemaLogOptions) {
     this.#options = options
+    this.state = new RegistryState(options.defaultCompatibility)
     const { bootstrapServers, runtime, logger } = options
     this.#client = new KafkaClient({ bootstrapServers, clientId: 'schema-registry', runtime, logger })
     this.#reader = this.#client.compactedTopicReader({

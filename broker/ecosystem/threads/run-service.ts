@@ -10,6 +10,7 @@ import { createServiceSecurity, type ServiceSecuritySettings } from '../../node/
 import { systemClock } from '../../node/system/system-clock.ts'
 import type { WorkerOptions } from '../connect/worker-options.ts'
 import type { ServerOptions } from '../ksql/server/server-options.ts'
+import type { CompatibilityLevel } from '../registry/registry-types.ts'
 import type { ProxyOptions } from '../rest-proxy/proxy-options.ts'
 import type { OpenService, ServiceContext, ServiceSettings } from '../service.ts'
 
@@ -18,6 +19,8 @@ export interface ServiceAccess extends InternalAccess {
   /** Undefined for a cluster without security. */
   readonly security?: ServiceSecuritySettings
   readonly containers?: ServiceSettings['containers']
+  /** Only for the schema registry: its level until a client sets one. */
+  readonly defaultCompatibility?: CompatibilityLevel | undefined
   /** Only for Kafka Connect. */
   readonly connect?: WorkerOptions
   /** Only for streaming SQL. */

@@ -153,6 +153,14 @@ export function readKafkaService(service: ComposeService, calls: readonly Call[]
   }
 }
 
+/** Returns the id that the file gives each broker. */
+export function listBrokerIds(brokers: readonly BrokerDefinition[]): string[] {
+  return brokers.map(
+    ({ properties }, index) =>
+      ['node.id', 'broker.id'].map((name) => properties.use(name)).find(Boolean) ?? String(index + 1),
+  )
+}
+
 /** In a variable, `_` stands for a dot, `__` for an underscore and `___` for a hyphen. */
 export function toConfigName(variable: string): string {
   return variable.toLowerCase().replaceAll(/_{1,3}/g, ({ length }) => ' ._-'.charAt(length))

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { fieldsOf, isObject } from '#broker/base/objects'
 import { entriesOf, type Fields, listOf, merge, RESET_PREFIX, textOf, toLongSyntax } from './compose-merge.ts'
-import { ComposeService } from './compose-service.ts'
+import { ComposeService, type Substitution } from './compose-service.ts'
 import { parseYaml } from './compose-yaml.ts'
 import { isFile, listFolder, readText, refuse, resolvePath } from './local-files.ts'
 import { Marked } from './marked.ts'
@@ -19,6 +19,13 @@ interface Place {
   /** Relative paths start here. */
   readonly folder: string
   readonly variables: Variables
+}
+
+/** What interpolation has done in a service. */
+interface Usage {
+  /** The variables that it names and that have no value. */
+  readonly unsetNames: Set<string>
+  readonly substitutions: Substitution[]
 }
 
 /** A path can be a folder, in which Compose's own rules choose the files. @throws AppError with code `invalid-input`. */
@@ -40,12 +47,15 @@ export function readComposeFiles(paths: readonly string[], environment: Variable
       new ComposeService(name, fields, {
         ...shared,
         variables,
-        unsetNames: reader.unsetNames.get(name) ?? new Set(),
+        ...reader.usageOf(name),
       }),
   )
   const usual = isFile(first) && FILE_NAMES.includes(path.basename(first)) ? findFiles(start, outer) : []
   return {
     files,
+    variables,
+    /** The files of variables that Compose reads only if it runs in the same folder and environment. */
+    envFiles: start === folder && envFiles.length === 0 ? [] : listEnvFiles([folder, start], envFiles),
     services,
     project,
     repeatedKeys: reader.repeatedKeys,
@@ -72,20 +82,30 @@ function findFiles(folder: string, variables: Variables): string[] {
 
 /** Without names, it reads `.env`. The variables of the place win over those of the files. */
 function withEnvFiles({ folder, variables }: Place, names: readonly string[]): Variables {
-  const files =
+  let values: Variables = new Map()
+  for (const file of listEnvFiles([folder], names)) values = parseEnvFile(readText(file), variables, values)
+  return new Map([...values, ...variables])
+}
+
+function listEnvFiles(folders: readonly string[], names: readonly string[]): string[] {
+  const files = folders.flatMap((folder) =>
     names.length > 0
       ? names.map((name) => resolvePath(folder, name))
-      : [path.join(folder, '.env')].filter(isFile)
-  let values: Variables = new Map()
-  for (const file of files) values = parseEnvFile(readText(file), variables, values)
-  return new Map([...values, ...variables])
+      : [path.join(folder, '.env')].filter(isFile),
+  )
+  return [...new Set(files)]
 }
 
 class ProjectReader {
   #readCount = 0
-  /** By service, the variables that it names and that have no value. */
-  readonly unsetNames = new Map<string, Set<string>>()
+  readonly #usages = new Map<string, Usage>()
   readonly repeatedKeys = new Set<string>()
+
+  usageOf(service: string): Usage {
+    const usage = this.#usages.get(service) ?? { unsetNames: new Set(), substitutions: [] }
+    this.#usages.set(service, usage)
+    return usage
+  }
 
   read(files: readonly string[], outer: Place): Fields {
     const roots = files.map((file, index) => ({ file, documents: this.#parse(file, index > 0) }))
@@ -128,9 +148,7 @@ class ProjectReader {
     const { file, root, folder, variables, user } = source
     const services = fieldsOf(root['services'])
     if (!Object.hasOwn(services, name)) refuse(`A service extends ${name}, which ${file} does not define.`)
-    const unsetNames = this.unsetNames.get(user) ?? new Set<string>()
-    this.unsetNames.set(user, unsetNames)
-    const { extends: base, ...fields } = fieldsOf(resolve(services[name], variables, unsetNames))
+    const { extends: base, ...fields } = fieldsOf(resolve(services[name], variables, this.usageOf(user)))
     const own = toLongSyntax(fields, folder)
     if (!base) return own
     const { service, file: fileName } = isObject(base) ? base : { service: base, file: undefined }
@@ -164,13 +182,22 @@ class ProjectReader {
 }
 
 /** Fills in the variables of all values. */
-function resolve(value: unknown, variables: Variables, unsetNames = new Set<string>()): unknown {
-  if (typeof value === 'string') return interpolate(value, variables, (name) => unsetNames.add(name))
-  if (Array.isArray(value)) return value.map((item) => resolve(item, variables, unsetNames))
-  if (!isObject(value)) return value
-  return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [key, resolve(item, variables, unsetNames)]),
-  )
+function resolve(value: unknown, variables: Variables, usage?: Usage): unknown {
+  if (Array.isArray(value)) return value.map((item) => resolve(item, variables, usage))
+  if (isObject(value))
+    return Object.fromEntries(
+      Object.entries(value).map(([key, item]) => [key, resolve(item, variables, usage)]),
+    )
+  if (typeof value !== 'string') return value
+  const usedVariables = new Map<string, string>()
+  const get = (name: string) => {
+    const found = variables.get(name)
+    if (found !== undefined) usedVariables.set(name, found)
+    return found
+  }
+  const text = interpolate(value, { get }, (name) => usage?.unsetNames.add(name))
+  if (usedVariables.size > 0) usage?.substitutions.push({ text, variables: usedVariables })
+  return text
 }
 
 function resolveSections(sections: Fields, { folder, variables }: Place): Fields {

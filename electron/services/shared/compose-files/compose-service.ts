@@ -25,15 +25,25 @@ export interface Mount {
   readonly content?: string | undefined
 }
 
+/** A text of a service after interpolation, and the variables that were filled in. */
+export interface Substitution {
+  readonly text: string
+  readonly variables: Variables
+}
+
 interface Project {
   readonly configs: Fields
   readonly secrets: Fields
   readonly variables: Variables
   readonly unsetNames: ReadonlySet<string>
+  readonly substitutions: readonly Substitution[]
 }
 
 export class ComposeService {
   readonly name: string
+  /** Its whole definition, for a service that stays with Docker. Reading these marks nothing. */
+  readonly fields: Fields
+  readonly substitutions: readonly Substitution[]
   /** Empty for a service that is only built. */
   readonly image: string
   /** The names under which other containers reach it. */
@@ -65,6 +75,8 @@ export class ComposeService {
   constructor(name: string, fields: unknown, project: Project) {
     const read = this.#open('', fields)
     this.name = name
+    this.fields = fieldsOf(fields)
+    this.substitutions = project.substitutions
     this.image = textOf(read('image'))
     // These keys matter only as names, so they stay unmarked.
     const { container_name: containerName, hostname, networks, depends_on: dependencies } = fieldsOf(fields)
@@ -90,6 +102,19 @@ export class ComposeService {
     this.mounts = new Marked(this.#readMounts(read, project))
     if (project.unsetNames.size > 0)
       this.problems.add(`No value is set for ${[...project.unsetNames].join(', ')}, which counts as empty.`)
+  }
+
+  /** True if the service starts only after the other one has exited without an error. */
+  needsSuccessOf(name: string): boolean {
+    const { condition, required } = fieldsOf(fieldsOf(this.fields['depends_on'])[name])
+    return condition === 'service_completed_successfully' && textOf(required) !== 'false'
+  }
+
+  /** True if the value of the variable comes from an `env_file`, or from a variable of the same name. */
+  isInherited(variable: string): boolean {
+    return !entriesOf(this.fields['environment']).some(
+      ([name, value]) => name.trim() === variable && value !== null,
+    )
   }
 
   /** Returns the file on this machine that the container sees at `target`, or null. */

@@ -6,7 +6,7 @@ const SERVER_SCRIPT =
   /^(\/etc\/(confluent|kafka)\/docker\/(run|launch)|(\/opt\/bitnami\/scripts\/kafka)?\/run\.sh|\/opt\/bitnami\/scripts\/kafka\/entrypoint\.sh|start)$|(^|\/)(start-kafka|kafka-server-start)(\.sh)?$/
 const CONFIGURING_SCRIPT =
   /^\/(etc\/(confluent|kafka)\/docker\/(configure\w*|ensure)|opt\/bitnami\/scripts\/kafka\/setup\.sh)$/
-const READER = /^(sleep|date|hostname|id|whoami|chmod|chown|mkdir|touch|sort|uniq|head|tail|jq|sed)$/
+const READER = /^(sleep|date|hostname|id|whoami|chmod|chown|mkdir|touch|sort|uniq|tail|jq|sed)$/
 const PROBE = /^(nc|cub|kafka-broker-api-versions|kafka-cluster)$/
 const QUESTION = /^((--)?(list|describe|info|health|status|version)|-L)$/
 const HTTP_WRITE = /^(-[a-zA-Z]*[dFTXoO]|--(data|json|form|upload|request|post|method|body|output))/

@@ -33,7 +33,12 @@ async function read(changes: Record<string, unknown>, top: object = {}) {
     [{ services: SERVICES }, { services: changes, ...top }].map((each) => stringify(each)).join('---\n'),
   )
   const deployment = await readDeployment({ kind: 'compose', paths: [file], hasFreePorts: false }, {})
-  return { ...deployment, ...deployment.describe() }
+  return {
+    ...deployment,
+    ...deployment.describe(),
+    topics: [...deployment.evaluate().setup.topics.values()],
+    dockerNames: deployment.docker.services.map(({ name }) => name),
+  }
 }
 const withVariables = (environment: object, fields: object = {}) => ({ kafka: { environment, ...fields } })
 
@@ -124,7 +129,7 @@ it('leaves to another cluster what belongs to it', async () => {
 
 it("names a controller's own configs, and keeps what Docker still needs", async () => {
   const votersOf = (host: string) => ({ KAFKA_CONTROLLER_QUORUM_VOTERS: `9@${host}:9093` })
-  const { leftOut, docker } = await read({
+  const { leftOut, dockerNames } = await read({
     ...withVariables(votersOf('own')),
     own: node({ ...votersOf('own'), KAFKA_PROCESS_ROLES: 'controller', KAFKA_NUM_PARTITIONS: 6 }),
     other: node({ ...votersOf('other'), KAFKA_PROCESS_ROLES: 'controller' }),
@@ -132,7 +137,7 @@ it("names a controller's own configs, and keeps what Docker still needs", async 
     app: { image: 'acme/kafka-mapper' },
   })
   expect(leftOut).toContain('own: Its own num.partitions. Loupe takes only the configs of brokers.')
-  expect(docker[0]).toMatch(/^other, b, app: /)
+  expect(dockerNames).toEqual(['other', 'b', 'app'])
 })
 
 it('names a key that occurs twice', async () => {
@@ -178,7 +183,7 @@ it.each([
   [{ kafka: { ports: ['9093:9093'] } }, 'port 9093: it belongs to the controller'],
   [{ kafka: { ports: ['9094:9092'] } }, "port 9094: Loupe opens only one port for the container's port 9092"],
   [{ kafka: { ports: ['9092:9092/udp'] } }, 'port 9092: Loupe opens only TCP ports'],
-  [{ ui: { image: 'kafbat/kafka-ui', ports: ['8080:8080'] } }, 'ui (port 8080): not needed'],
+  [{ zookeeper: { image: 'zookeeper', ports: ['2181:2181'] } }, 'zookeeper (port 2181): not needed'],
   [{ init: { deploy: { replicas: 0 } } }, 'init: It has 0 replicas'],
   [{ init: { command: `${CREATE} a && ${CREATE} b` } }, 'Compose does not pass that part on'],
   [
@@ -250,7 +255,7 @@ it.each([
     { other: script(`${CREATE} orders --if-not-exists --partitions 5`) },
     'the order of this service and init',
   ],
-  [{ init: script(`${CREATE} a-b; ${CREATE.replace('create', 'delete')} a.b`) }, 'skips kafka-topics'],
+  [{ init: script(`${CREATE} a-b; ${CREATE.replace('create', 'delete')} '(?=a).*'`) }, 'skips kafka-topics'],
   [
     {
       init: script(
@@ -290,8 +295,8 @@ it('doubts nothing in a set-up that runs beside its broker, or after the same on
 })
 
 it('leaves an application with Docker although its health check creates a topic', async () => {
-  const { docker } = await read({ app: { image: 'shop', healthcheck: { test: `${CREATE} a` } } })
-  expect(docker[0]).toMatch(/--no-deps app$/)
+  const { dockerNames } = await read({ app: { image: 'shop', healthcheck: { test: `${CREATE} a` } } })
+  expect(dockerNames).toEqual(['app'])
 })
 
 it.each([
@@ -353,7 +358,7 @@ it.each(['"a\n    image: b', '[a,\n    image: b'])('refuses a value without an e
   await expect(readDeployment({ kind: 'compose', paths: [file] }, {})).rejects.toThrow('is not valid YAML')
 })
 
-it('speaks only of the services that use Kafka, and starts what they need', async () => {
+it('leaves every other service to Docker, and recognises the clients among them', async () => {
   const others = {
     redis: { image: 'redis:7', environment: { KAFKA_BROKERS: 'kafka:29092' } },
     grafana: { image: 'grafana/grafana', depends_on: ['kafka'] },
@@ -361,17 +366,15 @@ it('speaks only of the services that use Kafka, and starts what they need', asyn
     db: { image: 'postgres:16' },
     mail: { image: 'mailhog/mailhog', profiles: ['debug'] },
   }
-  const quiet = await read(others)
-  expect([quiet.docker, quiet.leftOut]).toEqual([[], (await read({})).leftOut])
-  const { docker } = await read({
+  const { dockerNames, docker, leftOut } = await read({
     ...others,
     billing: { build: '.', depends_on: ['kafka', 'db'] },
     feed: { image: 'feed', environment: { BROKERS: 'broker:29092' } },
+    ui: { image: 'kafbat/kafka-ui' },
   })
-  expect(docker).toEqual([
-    expect.stringMatching(/^billing, feed: .* --no-deps billing feed db$/),
-    expect.stringMatching(/^feed: in BROKERS/),
-  ])
+  expect(dockerNames).toEqual(['redis', 'grafana', 'web', 'db', 'billing', 'feed', 'ui'])
+  expect(docker.clients.map(({ name }) => name)).toEqual(['billing', 'feed', 'ui'])
+  expect(leftOut).toContain('mail: in a profile that COMPOSE_PROFILES does not name.')
 })
 
 it.each([

@@ -22,6 +22,11 @@ export function limitReplicas(name: string, value: string, brokerCount: number):
   return REPLICA_CONFIG.test(name) && Number(value) > brokerCount ? String(brokerCount) : value
 }
 
+/** True for a config that decides who reaches the cluster, or where it writes. */
+export function isDeploymentConfig(name: string): boolean {
+  return DEPLOYMENT_CONFIG.test(name)
+}
+
 /** Returns null for a config that a local cluster takes. */
 export function findReasonToSkip(name: string, value: string): string | null {
   if (DEPLOYMENT_CONFIG.test(name)) return 'It belongs to the deployment.'

@@ -144,7 +144,15 @@ export function planListeners(brokers: readonly BrokerDefinition[], choices: Lis
       }
     },
   )
-  return { listeners, inner: { protocol: inner.endpoint.protocol, logins: inner.logins, tls: inner.tls } }
+  return {
+    listeners,
+    inner: {
+      protocol: inner.endpoint.protocol,
+      port: inner.endpoint.containerPort,
+      logins: inner.logins,
+      tls: inner.tls,
+    },
+  }
 }
 
 function chooseHost({ advertisedHost: host }: Endpoint, choices: ListenerChoices, notes: Notes): string {

@@ -1,8 +1,8 @@
-/** Plans the services beside the brokers: those that Loupe replaces, and those that stay with Docker. */
+/** Plans the services beside the brokers that Loupe replaces, and recognises their clients. */
 import { isDeepStrictEqual } from 'node:util'
 import type { ConnectOptions, KsqlOptions, ServiceName } from '#broker'
+import { COMPATIBILITY_LEVELS } from '#broker/base/compatibility-levels'
 import { SERVICES } from '#broker/launch/start-services'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import { toConfigName } from './broker-definition.ts'
 import type { ComposeService } from './compose-service.ts'
 import { isConfiguring, isServerStart } from './known-programs.ts'
@@ -36,16 +36,8 @@ export interface ServicePlan {
   readonly ports: Partial<Record<ServiceName, number>>
   connect?: ConnectOptions
   ksql?: KsqlOptions
-  /** The registry's global compatibility level. */
-  compatibility?: string | undefined
-}
-
-/** A variable of a container that contains the address of a replaced service. */
-export interface AddressUse {
-  readonly service: string
-  readonly variable: string
-  readonly address: string
-  readonly target: ServiceName | 'bootstrap'
+  /** The registry's compatibility level until a client sets one. */
+  compatibility?: (typeof COMPATIBILITY_LEVELS)[number] | undefined
 }
 
 /** Adds a service to the plan, with the first of `containerPorts` that is published. */
@@ -73,7 +65,10 @@ export function addServicePort(
   plan.ports[kind] = (service.usesHostNetwork ? containerPorts[0] : service.ports.use(key ?? '')?.host) ?? 0
 }
 
-/** `calls` are the programs of the service's script. `hasWorker` says that the file has a service for Connect. */
+/**
+ * Returns the ports of the service in its container. `calls` are the programs of its script. `hasWorker` says that the file
+ * has a service for Connect.
+ */
 export function addService(
   plan: ServicePlan,
   {
@@ -88,7 +83,7 @@ export function addService(
     readonly hasWorker: boolean
   },
   notes: Notes,
-): void {
+): number[] {
   const prefix = PREFIXES[kind]
   takeExports(service, prefix, calls)
   const isDebezium = service.image.includes('debezium/connect')
@@ -127,8 +122,11 @@ export function addService(
   const taken = use(TAKEN[kind])
   if (kind === 'schemaRegistry') {
     const levels = new Set(Object.values(taken).map((level) => level.toUpperCase()))
-    ;[plan.compatibility] = levels
-    if (levels.size > 1)
+    const [level] = levels
+    plan.compatibility = COMPATIBILITY_LEVELS.find((each) => each === level)
+    if (level !== undefined && plan.compatibility === undefined)
+      notes.leaveOutOf(service.name, `The compatibility level ${level}, which does not exist.`)
+    else if (levels.size > 1)
       notes.leaveOutOf(service.name, `It has two compatibility levels. Loupe takes ${plan.compatibility}.`)
   }
   if (kind === 'ksql') plan.ksql = { serviceId: Object.values(taken)[0] }
@@ -145,6 +143,7 @@ export function addService(
       'the plugins of its image. Loupe has its own connectors, and takes Java plugins with --java-plugin.',
     )
   }
+  return [...containerPorts, ...toPorts(addresses)]
 }
 
 /** A script can change the variables before the image reads them. */
@@ -176,64 +175,4 @@ export function usesKafka(service: ComposeService, hostNames: readonly string[])
       hostNames.includes(word),
     )
   )
-}
-
-/** `targets` gives the replacement of each host name. */
-export function findAddressUses(
-  services: readonly ComposeService[],
-  targets: ReadonlyMap<string, AddressUse['target']>,
-): AddressUse[] {
-  return services.flatMap(({ name: service, environment, command }) =>
-    [...environment.all, ['its command', command.join(' ')] as const].flatMap(([variable, text]) =>
-      [...text.matchAll(/(?<![\w.-])([\w.-]+):\d{2,5}\b/g)].flatMap(([address, host = '']) => {
-        const target = targets.get(address) ?? targets.get(host)
-        return target === undefined ? [] : [{ service, variable, address, target }]
-      }),
-    ),
-  )
-}
-
-/** `addresses` are those for containers. Without them, the sentences name no address. */
-export function describeDocker(
-  {
-    files,
-    names,
-    neededNames,
-    uses,
-  }: {
-    readonly files: readonly string[]
-    /** The services that use Kafka. */
-    readonly names: readonly string[]
-    /** These, and the services that they depend on. */
-    readonly neededNames: readonly string[]
-    readonly uses: readonly AddressUse[]
-  },
-  addresses: Partial<Record<AddressUse['target'], string | undefined>>,
-  isInApp = false,
-): string[] {
-  if (names.length === 0) return []
-  const command = [
-    'docker',
-    'compose',
-    ...files.flatMap((file) => ['-f', file]),
-    'up',
-    '--no-deps',
-    ...neededNames,
-  ]
-  const changes = uses.map(({ service, variable, address, target }) => {
-    const replacement = addresses[target]?.replace(/^https?:\/\//, '') ?? "Loupe's address for containers"
-    return `${service}: in ${variable}, replace ${address} with ${replacement}.`
-  })
-  const bind = isInApp
-    ? 'turn on "Reachable from containers"'
-    : 'start Loupe with --container-bind 172.17.0.1'
-  return [
-    `${names.join(', ')}: ${formatShellCommand(command)}`,
-    ...new Set(changes),
-    ...(addresses.bootstrap === undefined
-      ? []
-      : [
-          `Containers reach Kafka at ${addresses.bootstrap}. With Docker Engine on Linux, give them extra_hosts: ["host.docker.internal:host-gateway"], and ${bind}.`,
-        ]),
-  ]
 }

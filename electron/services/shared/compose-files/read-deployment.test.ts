@@ -27,6 +27,7 @@ const broker = (environment: object = {}, fields: object = {}) => ({
   environment: { KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://localhost:9092', ...environment },
   ...fields,
 })
+const topicsOf = ({ evaluate }: Awaited<ReturnType<typeof read>>) => [...evaluate().setup.topics.values()]
 const addressesOf = ({ listeners }: Awaited<ReturnType<typeof read>>) =>
   listeners[0]?.brokers?.map(({ advertisedHost, port }) => `${advertisedHost}:${port}`)
 
@@ -191,7 +192,7 @@ echo x | kafka-console-producer --topic b`,
     },
   )
   expect(
-    deployment.topics.map((topic) => [
+    topicsOf(deployment).map((topic) => [
       topic.name,
       topic.partitionCount,
       topic.replicationFactor,
@@ -218,7 +219,7 @@ kafka-topics --create --topic sized --partitions \${p:-1}`
     kafka: broker(),
     init: { image: 'confluentinc/cp-kafka', command: ['bash', '-c', script.replaceAll('$', () => '$$')] },
   })
-  expect(deployment.topics.map(({ name, partitionCount }) => `${name}:${partitionCount}`)).toEqual([
+  expect(topicsOf(deployment).map(({ name, partitionCount }) => `${name}:${partitionCount}`)).toEqual([
     'n1:6',
     'n2:2',
     'n5:2',
@@ -254,11 +255,12 @@ it('reads Redpanda with its built-in services, and tells containers their addres
   expect(deployment).toMatchObject({
     configs: { 'auto.create.topics.enable': 'false' },
     servicePorts: { schemaRegistry: 18_081 },
-    topics: [{ name: 'orders', partitionCount: 3 }, { name: 'bills' }],
   })
+  expect(topicsOf(deployment)).toMatchObject([{ name: 'orders', partitionCount: 3 }, { name: 'bills' }])
   expect(deployment.listeners[1]?.port).not.toBe(19_092)
-  expect(deployment.describe({ bootstrap: 'outside:1' }).docker).toContain(
-    'shop: in BROKERS, replace redpanda:9092 with outside:1.',
+  expect(deployment.docker.services.map(({ name }) => name)).toEqual(['console', 'shop'])
+  expect(['redpanda:9092', 'redpanda:8081'].map((address) => deployment.docker.targets.get(address))).toEqual(
+    [0, 'schemaRegistry'],
   )
 })
 

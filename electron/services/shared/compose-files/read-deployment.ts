@@ -2,27 +2,30 @@
  * Plans a local cluster that equals the one of Compose files or `server.properties` files. It only reads files: it
  * runs no command of theirs, and connects to no host that they name.
  *
- * Reading marks each key that it uses, and `left-over.ts` reports the rest. `shell/` evaluates scripts (ADR 33).
+ * Reading marks each key that it uses, and `left-over.ts` reports the rest. `shell/` evaluates scripts (ADR 33),
+ * `steps/` gives their commands an effect, and `docker/` prepares the services that Loupe does not run.
  * `broker/launch/deployment.ts` says how the listeners of a file stand beside Loupe's own.
  */
-import { type ContainerOptions, findPortRange, type KafkaRelease } from '#broker'
+import { type ContainerOptions, type KafkaRelease } from '#broker'
 import { isIpv4Address } from '#broker/base/ip-address'
 import { type ListenerSettings, type ScramUser } from '#broker/cluster/node-security'
 import { createContainerListener } from '#broker/launch/container-access'
 import type { DeploymentAccess, DeploymentReport } from '#broker/launch/deployment'
-import { standInPortOf } from '#broker/launch/stand-in-port'
 import { SERVICE_NAMES, SERVICES } from '#broker/launch/start-services'
-import type { Acl } from '#broker/security/acl'
 import { plural } from '#contract/logic/text/format-number'
-import type { BrokerDefinition } from './broker-definition.ts'
+import { type BrokerDefinition, listBrokerIds } from './broker-definition.ts'
+import type { DockerPlan } from './docker/docker-plan.ts'
+import { planContainerListener } from './docker/plan-container-listener.ts'
 import { readLoopbackNames, refuse } from './local-files.ts'
 import { Notes } from './notes.ts'
 import { compareConfigs, planConfigs } from './plan-configs.ts'
 import { planListeners } from './plan-listeners.ts'
 import { planSecurityConfigs } from './plan-logins.ts'
-import { describeDocker, type ServicePlan } from './plan-services.ts'
-import type { SetupTopic } from './plan-setup.ts'
+import { type ServicePlan } from './plan-services.ts'
 import { readCompose, readProperties } from './read-sources.ts'
+import { describeIgnoredSettings, describeSteps } from './steps/describe-steps.ts'
+import type { Evaluation } from './steps/evaluate-services.ts'
+import type { Evaluate } from './steps/run-steps.ts'
 
 /** The names of Loupe's own listeners. */
 const OWN_NAMES: readonly string[] = ['INTERNAL', 'CONTROLLER', 'CONTAINERS']
@@ -39,9 +42,14 @@ export interface DeploymentSource {
   readonly bindHost?: string | undefined
   /** Default: containers get a listener on loopback if a service stays with Docker. */
   readonly containers?: ContainerOptions | undefined
+  /**
+   * True unless the cluster is for tests. If a service that stays with Docker uses Kafka, that listener then binds to the
+   * bridge of Docker Engine on Linux, and can take the port that the broker has in its container.
+   */
+  readonly expectsContainers?: boolean | undefined
 }
 
-export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports'> {
+export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports' | 'compatibility'> {
   /** The absolute paths of the files that were read, without those that they include or extend. */
   readonly paths: readonly string[]
   readonly brokers: number
@@ -52,21 +60,21 @@ export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports'>
   readonly configs: Record<string, string>
   /** The protocol of Loupe's own listener. */
   readonly security: 'sasl_plaintext' | undefined
-  readonly topics: readonly SetupTopic[]
-  readonly acls: readonly Acl[]
+  /** False if no command of the files uses the cluster. */
+  readonly hasSteps: boolean
+  /** Evaluates the commands of the files against a state of the cluster. Default: an empty cluster. */
+  readonly evaluate: Evaluate
+  readonly docker: DockerPlan
   /** True if Docker would keep the brokers' data. */
   readonly hasDataVolume: boolean
   /** Returns a sentence for each group of configs in which the running cluster differs from the image. */
   compareConfigs(actual: Readonly<Record<string, string>>): string[]
-  /** The arguments are known after the start. `addresses` are those for containers. */
-  describe(
-    addresses?: Parameters<typeof describeDocker>[1],
-    outcome?: {
-      readonly refusedTopics?: readonly string[]
-      readonly actualId?: string | undefined
-      readonly isInApp?: boolean
-    },
-  ): DeploymentReport
+  /** Without the `outcome` of a start, it describes a new cluster that accepts every step. */
+  describe(outcome?: {
+    readonly evaluation?: Evaluation | undefined
+    readonly actualId?: string | undefined
+    readonly hasStoredData?: boolean
+  }): Omit<DeploymentReport, 'docker'>
 }
 
 /**
@@ -83,7 +91,19 @@ export async function readDeployment(
       refuse(`A listener binds to an IPv4 address such as 172.17.0.1, not to "${host}".`)
   const notes = new Notes()
   const variables = new Map(Object.entries(environment).map(([name, value = '']) => [name, value]))
-  const { paths, brokers, release, setup, plan, portOwners, docker, hasDataVolume, reportRest } =
+  const {
+    brokers,
+    release,
+    hasAuthorizer,
+    formatUsers,
+    hasSteps,
+    evaluate,
+    plan,
+    portOwners,
+    docker,
+    hasDataVolume,
+    reportRest,
+  } =
     source.kind === 'compose'
       ? readCompose(source, variables, notes)
       : readProperties(source.paths, variables, notes)
@@ -101,40 +121,40 @@ export async function readDeployment(
       `The ${SERVICES[name].name}, on ${ports[name] ? `port ${ports[name]}` : 'a free port'} and without a login.`,
     )
   }
-  if (source.containers !== undefined || docker.hasOthers) {
+  if (source.containers !== undefined || docker.services.length > 0) {
     const usedPorts = [
       ...portOwners.keys(),
       ...listeners.flatMap((each) => each.brokers?.map(({ port }) => port) ?? []),
     ]
     const filePort = listeners[0]?.brokers?.[0]?.port || USUAL_PORT
-    const port =
-      source.containers?.port ??
-      (hasFreePorts ? 0 : await findContainerPort(source, { count: brokers.length, filePort, usedPorts }))
+    const containers = await planContainerListener(docker, source, {
+      brokerCount: brokers.length,
+      filePort,
+      innerPort: inner.port,
+      usedPorts,
+    })
     listeners.push({
-      ...createContainerListener({ ...source.containers, port }, { ...inner, port }),
+      ...createContainerListener(containers, { ...inner, port: containers.port }),
       logins: inner.logins,
       tls: inner.tls,
     })
   }
   const [first = refuse('The files have no broker.')] = brokers
-  const hasAuthorizer = brokers.some(({ properties }) => properties.all.get('authorizer.class.name'))
   const isSecured = hasAuthorizer || listeners.some(({ protocol }) => protocol !== 'PLAINTEXT')
   const securityConfigs = isSecured ? planSecurityConfigs(brokers, notes) : {}
   const configs = { ...planConfigs(brokers, notes), ...securityConfigs }
   const { clusterId, imageConfigs = {} } = first
   if (brokers.some((each) => each.clusterId !== clusterId))
     notes.leaveOut(`The cluster ids of the brokers differ. All get that of ${first.name}.`)
-  if (!isSecured && setup.scramUsers.length > 0) notes.leaveOut('The SCRAM users: no listener has SASL.')
-  const scramUsers = isSecured ? [...listImageUsers(first, listeners), ...setup.scramUsers] : []
-  describeUsers(listeners, scramUsers, notes)
-  const topics = [...setup.topics.values()]
-  if (setup.acls.length > 0 && hasAuthorizer) notes.take(`${plural(setup.acls.length, 'ACL')}.`)
-  else if (setup.acls.length > 0) notes.leaveOut('The ACLs: the brokers have no authorizer.')
+  if (!isSecured && formatUsers.length > 0) notes.leaveOut('The SCRAM users: no listener has SASL.')
+  const scramUsers = isSecured ? [...listImageUsers(first, listeners), ...formatUsers] : []
+  const plainNames = new Set(listeners.flatMap(({ logins }) => Object.keys(logins?.plainUsers ?? {})))
+  if (plainNames.size > 0) notes.take(`The PLAIN users ${[...plainNames].join(', ')}.`)
   reportRest()
   return {
     ...services,
     clusterId,
-    paths,
+    paths: docker.files,
     brokers: brokers.length,
     brokerNames: brokers.map(({ name }) => name),
     release,
@@ -152,22 +172,38 @@ export async function readDeployment(
     listeners: renameListeners(listeners, { ownName: isSecured ? 'SASL_PLAINTEXT' : 'PLAINTEXT' }),
     scramUsers,
     servicePorts: ports,
-    topics,
-    acls: hasAuthorizer ? setup.acls : [],
-    describe: (addresses = {}, { refusedTopics = [], actualId = clusterId, isInApp } = {}) => {
-      const names = topics.map(({ name }) => name).filter((name) => !refusedTopics.includes(name))
+    hasSteps,
+    evaluate,
+    docker,
+    describe: ({ evaluation = evaluate(), actualId = clusterId, hasStoredData = false } = {}) => {
+      const { setup, remarks } = evaluation
       const hasOtherId = clusterId !== undefined && actualId !== clusterId
+      const scramNames = [...new Set(scramUsers.map(({ name }) => name))].join(', ')
+      const hasUsers =
+        plainNames.size +
+          scramUsers.length +
+          setup.steps.filter(({ kind }) => kind === 'set-password').length >
+        0
       return {
         taken: [
           ...notes.taken,
+          ...(scramNames === '' || hasStoredData ? [] : [`The SCRAM users ${scramNames}.`]),
           ...(clusterId === undefined || hasOtherId ? [] : [`The cluster id ${clusterId}.`]),
-          ...(names.length === 0 ? [] : [`The topics ${names.join(', ')}.`]),
+          ...describeSteps(setup),
         ],
         leftOut: [
           ...(hasOtherId ? [`The cluster id ${clusterId}: the stored data has the id ${actualId}.`] : []),
-          ...notes.leftOut,
+          ...(scramNames !== '' && hasStoredData
+            ? [
+                `The SCRAM users ${scramNames}: the file creates them only with new data, so the stored users stay as they are.`,
+              ]
+            : []),
+          ...(!hasUsers && !hasStoredData && listeners.some(({ logins }) => logins !== undefined)
+            ? ['The users of SASL: the files define none that Loupe can read.']
+            : []),
+          ...describeIgnoredSettings(setup),
+          ...notes.listLeftOut(remarks),
         ],
-        docker: describeDocker(docker, addresses, isInApp),
       }
     },
   }
@@ -185,10 +221,7 @@ function describeBrokers(
     `${plural(brokers.length, 'broker')} (${brokers.map(({ name }) => name).join(', ')})${release ? `, as Kafka ${release}` : ''}${hasRacks ? `, in the racks ${racks.join(', ')}` : ''}.`,
   )
   if (!hasRacks && racks.length > 0) notes.leaveOut('broker.rack: not every broker has one.')
-  const ids = brokers.map(
-    ({ properties }, index) =>
-      ['node.id', 'broker.id'].map((name) => properties.use(name)).find(Boolean) ?? String(index + 1),
-  )
+  const ids = listBrokerIds(brokers)
   if (ids.some((id, index) => id !== String(index + 1)))
     notes.leaveOut(`node.id (${ids.join(', ')}): Loupe numbers its brokers from 1.`)
   return hasRacks ? racks : []
@@ -199,19 +232,6 @@ function describeListener({ name, protocol, brokers = [], logins, tls }: Listene
     port === 0 ? `a free port of ${advertisedHost}` : `${advertisedHost}:${port}`,
   )
   return `The listener ${name} (${[protocol, ...(logins?.mechanisms ?? []), ...(tls && tls.clientAuth !== 'none' ? [`client certificate ${tls.clientAuth}`] : [])].join(', ')}) at ${[...new Set(addresses)].join(', ')}.`
-}
-
-function describeUsers(
-  listeners: readonly ListenerSettings[],
-  scramUsers: readonly ScramUser[],
-  notes: Notes,
-): void {
-  const plainNames = new Set(listeners.flatMap(({ logins }) => Object.keys(logins?.plainUsers ?? {})))
-  const scramNames = new Set(scramUsers.map(({ name }) => name))
-  if (plainNames.size > 0) notes.take(`The PLAIN users ${[...plainNames].join(', ')}.`)
-  if (scramNames.size > 0) notes.take(`The SCRAM users ${[...scramNames].join(', ')}.`)
-  if (plainNames.size + scramNames.size === 0 && listeners.some(({ logins }) => logins !== undefined))
-    notes.leaveOut('The users of SASL: the files define none that Loupe can read.')
 }
 
 function listImageUsers({ users }: BrokerDefinition, listeners: readonly ListenerSettings[]): ScramUser[] {
@@ -233,20 +253,4 @@ function renameListeners(
     usedNames.add(name)
     return { ...listener, name }
   })
-}
-
-async function findContainerPort(
-  { containers }: DeploymentSource,
-  { count, filePort, usedPorts }: { count: number; filePort: number; usedPorts: readonly number[] },
-): Promise<number> {
-  const host = containers?.bindHost ?? '127.0.0.1'
-  const overlaps = (first: number) => usedPorts.some((port) => port >= first && port < first + count)
-  let firstPort = standInPortOf(filePort)
-  while (overlaps(firstPort)) firstPort += 100
-  const port = await findPortRange(host, { firstPort, count }).catch(() =>
-    refuse(
-      `Containers cannot connect, because ${host} is not an address of this machine. Start Docker first, or choose another address.`,
-    ),
-  )
-  return overlaps(port) ? 0 : port
 }

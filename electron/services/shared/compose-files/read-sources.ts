@@ -3,23 +3,26 @@ import path from 'node:path'
 import { NEWEST_RELEASE } from '#broker'
 import { SERVICE_NAMES, SERVICES } from '#broker/launch/start-services'
 import { MAX_LOCAL_BROKERS } from '#contract/local-cluster'
-import { type BrokerDefinition, readKafkaService, readPropertiesFile } from './broker-definition.ts'
+import {
+  type BrokerDefinition,
+  listBrokerIds,
+  readKafkaService,
+  readPropertiesFile,
+} from './broker-definition.ts'
 import { readComposeFiles } from './compose-file.ts'
 import type { ComposeService } from './compose-service.ts'
+import { type DockerPlan, listAddresses, type Target } from './docker/docker-plan.ts'
 import { CANNOT_MATTER, formatPorts, hasDataMount, reportLeftOver, sortUnused } from './left-over.ts'
 import { refuse } from './local-files.ts'
 import type { Notes } from './notes.ts'
-import {
-  type AddressUse,
-  addService,
-  addServicePort,
-  findAddressUses,
-  type ServicePlan,
-  usesKafka,
-} from './plan-services.ts'
-import { OWN_HOSTS, ServiceSetup, Setup } from './plan-setup.ts'
+import { addService, addServicePort, type ServicePlan, usesKafka } from './plan-services.ts'
 import { readRedpandaService } from './redpanda.ts'
 import { findKafkaVersion, kindOf, toRelease } from './service-kinds.ts'
+import { OWN_HOSTS } from './steps/command.ts'
+import { evaluateServices, type InitService } from './steps/evaluate-services.ts'
+import type { Evaluate } from './steps/run-steps.ts'
+import { ServiceSetup } from './steps/service-setup.ts'
+import { Setup } from './steps/setup.ts'
 import type { Variables } from './variables.ts'
 
 /** What each node has for itself. */
@@ -36,10 +39,8 @@ export function readCompose(
   environment: Variables,
   notes: Notes,
 ) {
-  const { files, services, profiles, project, unreadFiles, repeatedKeys } = readComposeFiles(
-    paths,
-    environment,
-  )
+  const { files, envFiles, variables, services, profiles, project, unreadFiles, repeatedKeys } =
+    readComposeFiles(paths, environment)
   for (const place of repeatedKeys)
     notes.leaveOut(`${place}: this key occurs twice, which Compose refuses. Loupe takes the last value.`)
   for (const file of unreadFiles)
@@ -52,7 +53,7 @@ export function readCompose(
     [...profiles, ...(services.find(({ name }) => name === chosenName)?.profiles.slice(0, 1) ?? [])],
     notes,
   )
-  const { first, members, controllers, strangers } =
+  const { first, members, controllers, strangers, ownZookeepers } =
     selectCluster(parts, chosenName) ??
     refuse(
       [
@@ -71,8 +72,8 @@ export function readCompose(
   )
   const namesOf = (list: readonly Part[]) => list.flatMap(({ service }) => service.hostNames)
   const cluster = {
-    setup: new Setup(),
-    brokerCount: brokers.length,
+    brokerIds: listBrokerIds(brokers),
+    hasAuthorizer: brokers.some(({ properties }) => properties.all.get('authorizer.class.name')),
     hostNames: namesOf(
       parts.filter(
         (part) => (part.broker !== null || part.kind === 'zookeeper') && !strangers.includes(part),
@@ -102,7 +103,14 @@ export function readCompose(
   const hasWorker = servers.some((part) => part?.kind === 'connect')
   for (const controller of controllers) reportController(controller, first, notes)
   const plan: ServicePlan = { ports: {} }
-  const targets = new Map<string, AddressUse['target']>()
+  const targets = new Map<string, Target>()
+  const addTargets = (service: ComposeService, ports: readonly number[], target: Target) => {
+    for (const address of listAddresses(service, ports)) targets.set(address, target)
+  }
+  // The commands of a first start decide what each service is, so that its role does not depend on the stored data.
+  const firstSetup = new Setup()
+  const initServices: InitService[] = []
+  let hasSteps = false
   const roles = new Map<Part, 'replaced' | 'unneeded' | 'docker'>()
   for (const part of inStartOrder(parts)) {
     const { kind, service, broker } = part
@@ -114,39 +122,45 @@ export function readCompose(
       )
     roles.set(part, 'docker')
     if (strangers.includes(part) || (serviceKind && usesStranger(part))) continue
-    const setup = new ServiceSetup(service, cluster)
+    const setup = new ServiceSetup(service, cluster, firstSetup)
     const isMember = members.includes(part)
     const isServer = serviceKind !== undefined && servers.includes(part) && !plan.ports[serviceKind]
-    if (isServer) addService(plan, { kind: serviceKind, service, calls: setup.calls, hasWorker }, notes)
+    if (isServer)
+      addTargets(
+        service,
+        addService(plan, { kind: serviceKind, service, calls: setup.calls, hasWorker }, notes),
+        serviceKind,
+      )
     else if (serviceKind) notes.leaveOutOf(service.name, `Loupe runs one ${SERVICES[serviceKind].name}.`)
-    if (kind === 'ui' || (broker !== null && !isMember) || (kind === 'zookeeper' && strangers.length === 0))
-      roles.set(part, 'unneeded')
+    if ((broker !== null && !isMember) || ownZookeepers.includes(part)) roles.set(part, 'unneeded')
     else if (
       serviceKind
         ? isServer
         : isMember || (setup.isSetup && (kind === 'tool' || (setup.isComplete && service.command.length > 0)))
-    ) {
+    )
       roles.set(part, 'replaced')
-      for (const name of service.hostNames) targets.set(name, serviceKind ?? 'bootstrap')
-    }
+    if (broker !== null && brokers.includes(broker))
+      addTargets(service, listInnerPorts(broker).map(Number), brokers.indexOf(broker))
     if (isMember) setup.addTopicsOfVariable()
     service.options.push(...setup.options)
-    if (setup.isSetup || kind === 'tool' || roles.get(part) === 'replaced')
-      for (const sentence of setup.describe()) notes.leaveOutOf(service.name, sentence)
+    initServices.push({
+      service,
+      isBroker: isMember,
+      isReported: setup.isSetup || kind === 'tool' || roles.get(part) === 'replaced',
+    })
+    hasSteps ||= setup.usesTools
     for (const name of isMember ? SERVICE_NAMES : []) {
       const containerPorts = broker?.servicePorts?.[name] ?? []
       if (containerPorts.length > 0)
         addServicePort(plan, name, { service, containerPorts, portCauses: broker?.portCauses })
-      for (const port of containerPorts)
-        for (const host of service.hostNames) targets.set(`${host}:${port}`, name)
+      addTargets(service, containerPorts, name)
     }
   }
   const having = (role: string) => parts.filter((part) => roles.get(part) === role)
   const unneeded = having('unneeded').map(({ service: { name, ports } }) =>
     ports.all.size === 0 ? name : `${name} (${formatPorts([...ports.all.values()])})`,
   )
-  if (unneeded.length > 0)
-    notes.leaveOut(`${unneeded.join(', ')}: not needed. Loupe has its own controller and its own UI.`)
+  if (unneeded.length > 0) notes.leaveOut(`${unneeded.join(', ')}: not needed. Loupe has its own controller.`)
   const version = findKafkaVersion(first.service)
   const release = version === null ? undefined : toRelease(version)
   if (version !== null && release !== version)
@@ -156,29 +170,32 @@ export function readCompose(
   for (const { service } of members.filter((each) => each.service.image !== first.service.image))
     notes.leaveOutOf(service.name, `Its own image. All brokers act as the version of ${first.service.name}.`)
   const others = having('docker')
-  const users = others.filter((part) => isConcerned(part, parts)).map(({ service }) => service)
-  // `--no-deps` keeps Docker from starting its Kafka, so the command must name the rest of what these services need.
-  const needed = new Set(users)
-  for (const { dependencies } of needed)
-    for (const { service } of others) if (dependencies.includes(service.name)) needed.add(service)
+  const evaluate: Evaluate = (start) => evaluateServices(initServices, cluster, start)
+  const docker: DockerPlan = {
+    files: files.map((file) => path.resolve(file)),
+    envFiles,
+    variables,
+    services: others.map(({ service }) => service),
+    clients: others
+      .filter((part) => !strangers.includes(part) && isConcerned(part, parts))
+      .map(({ service }) => service),
+    replacedServices: [...having('replaced'), ...having('unneeded')].map(({ service }) => service),
+    targets,
+  }
   return {
-    paths: files.map((file) => path.resolve(file)),
     brokers,
     release,
-    setup: cluster.setup,
+    hasAuthorizer: cluster.hasAuthorizer,
+    formatUsers: firstSetup.formatUsers,
+    hasSteps,
+    evaluate,
     plan,
     portOwners: new Map(
       services.flatMap(({ name, ports }) =>
         [...ports.all.values()].map(({ host }) => [host ?? 0, name] as const),
       ),
     ),
-    docker: {
-      files,
-      hasOthers: others.length > 0,
-      names: users.map(({ name }) => name),
-      neededNames: [...needed].map(({ name }) => name),
-      uses: findAddressUses(users, targets),
-    },
+    docker,
     hasDataVolume: members.some(({ service, broker }) =>
       hasDataMount(service, broker?.properties.all.get('log.dirs') ?? broker?.properties.all.get('log.dir')),
     ),
@@ -218,13 +235,23 @@ export function readProperties(
   const brokers = limitBrokers(nodes.filter(isBroker), notes)
   if (brokers.length === 0) refuse(`${files.join(', ')} describes no broker: process.roles lacks "broker".`)
   return {
-    paths: files.map((file) => path.resolve(file)),
     brokers,
     release: undefined,
-    setup: new Setup(),
+    hasAuthorizer: brokers.some(({ properties }) => properties.all.get('authorizer.class.name')),
+    formatUsers: [],
+    hasSteps: false,
+    evaluate: () => ({ setup: new Setup(), remarks: [] }),
     plan: { ports: {} },
     portOwners: new Map(),
-    docker: { files: [...files], hasOthers: false, names: [], neededNames: [], uses: [] },
+    docker: {
+      files: files.map((file) => path.resolve(file)),
+      envFiles: [],
+      variables: environment,
+      services: [],
+      clients: [],
+      replacedServices: [],
+      targets: new Map(),
+    },
     hasDataVolume: false,
     reportRest: () => {},
   }
@@ -233,8 +260,8 @@ export function readProperties(
 /** The scripts are evaluated once before the cluster is known, because they tell what the service is. */
 function readPart(service: ComposeService, serviceNames: readonly string[]) {
   const { calls } = new ServiceSetup(service, {
-    setup: new Setup(),
-    brokerCount: 1,
+    brokerIds: ['1'],
+    hasAuthorizer: true,
     hostNames: serviceNames,
     strangerNames: [],
     serviceNames,
@@ -244,7 +271,7 @@ function readPart(service: ComposeService, serviceNames: readonly string[]) {
   return { service, kind, broker: kind === 'kafka' ? readKafkaService(service, calls) : null }
 }
 
-/** True for the services of which the report speaks: the parts of Kafka, and their clients. */
+/** True for the parts of Kafka, and their clients. */
 function isConcerned({ kind, service }: Part, parts: readonly Part[]): boolean {
   const hostNames = parts.flatMap((part) =>
     ['other', 'ui', 'zookeeper'].includes(part.kind) ? [] : part.service.hostNames,
@@ -255,7 +282,7 @@ function isConcerned({ kind, service }: Part, parts: readonly Part[]): boolean {
 /** Without an active profile that has a broker, Loupe takes the first profile that has one. */
 function selectRunning(all: readonly Part[], chosen: readonly string[], notes: Notes): readonly Part[] {
   const parts = all.filter(({ service }) => service.replicaCount > 0)
-  for (const { service } of all.filter((part) => !parts.includes(part) && isConcerned(part, all)))
+  for (const { service } of all.filter((part) => !parts.includes(part)))
     notes.leaveOutOf(service.name, 'It has 0 replicas, so it does not run.')
   const select = (names: readonly string[]) =>
     parts.filter(
@@ -268,9 +295,7 @@ function selectRunning(all: readonly Part[], chosen: readonly string[], notes: N
     : (parts.find(({ broker }) => broker !== null)?.service.profiles.slice(0, 1) ?? [])
   for (const name of fallback) notes.take(`The profile ${name}, which has the broker.`)
   const selected = select([...chosen, ...fallback])
-  const names = parts
-    .filter((part) => !selected.includes(part) && isConcerned(part, all))
-    .map(({ service }) => service.name)
+  const names = parts.filter((part) => !selected.includes(part)).map(({ service }) => service.name)
   if (names.length > 0)
     notes.leaveOut(`${names.join(', ')}: in a profile that COMPOSE_PROFILES does not name.`)
   return selected
@@ -302,7 +327,8 @@ function selectCluster(parts: readonly Part[], chosenName: string | undefined) {
     (part) => part.kind === 'zookeeper' && isNamedBy(others, part) && !isNamedBy(members, part),
   )
   const controllers = [...peers.keys()].filter((part) => !members.includes(part) && !others.includes(part))
-  return { first, members, controllers, strangers: [...others, ...zookeepers] }
+  const ownZookeepers = parts.filter((part) => part.kind === 'zookeeper' && !isNamedBy(others, part))
+  return { first, members, controllers, strangers: [...others, ...zookeepers], ownZookeepers }
 }
 
 /** A controller's own configs can decide, such as `num.partitions` for a topic that an admin client creates. */

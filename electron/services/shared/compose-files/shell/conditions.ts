@@ -113,7 +113,10 @@ function testUnary(shell: Shell, operator: string, text: string): boolean {
   if (!/^-[efrsdx]$/.test(operator)) return shell.unknown(`the test ${operator}`) === ''
   const target = resolveName(shell, text)
   if (shell.container.service.listFolder(target) !== null) return operator !== '-f'
-  if (isMissing(shell, text)) return false
+  if (isMissing(shell, text)) {
+    shell.container.missingFile ??= target
+    return false
+  }
   const content = shell.readText(openFile(shell, text))
   // The guess is that an image has Kafka's tools, and none of the files with which a script notes its earlier runs.
   if (content === UNKNOWN) return /\/bin(\/|$)/.test(target)

@@ -86,7 +86,14 @@ function startProgram(shell: Shell, words: readonly string[]): Status {
   )
   const answer =
     runTextTool(shell, [program, ...words.slice(1)]) ??
-    container.answer({ words, doubt: shell.touched ?? shell.doubt, isTaken, isBackground, environment })
+    container.answer({
+      words,
+      doubt: shell.touched ?? shell.doubt,
+      isTaken,
+      isBackground,
+      missingFile: container.missingFile,
+      environment,
+    })
   if (answer === null)
     // It can change each file that it gets.
     for (const word of words.slice(1)) {

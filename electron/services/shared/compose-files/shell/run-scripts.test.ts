@@ -5,7 +5,8 @@ import { expect, it } from 'vitest'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
 import { ComposeService } from '../compose-service.ts'
-import { ServiceSetup, Setup } from '../plan-setup.ts'
+import { ServiceSetup } from '../steps/service-setup.ts'
+import { Setup } from '../steps/setup.ts'
 
 const ENVIRONMENT = { LIST: 'a:1  b:2', CSV: 'p,q,,r', N: '3', EMPTY: '' }
 /** `mystery` is a program that Loupe does not know. Each script runs once for each of its answers. */
@@ -26,6 +27,9 @@ const word = pick(
     .flatMap((text) => [`$${text}`, `"$${text}"`]),
   '$(echo "$v" | cut -d: -f2)',
   '$(echo $CSV | tr , " ")',
+  `$(echo "$LIST" | grep -o '[a-z]:[0-9]*' | head -1)`,
+  `$(echo "$v$LIST" | grep -oE '[0-9]+' | head -n 2)`,
+  `$(echo "$LIST" | awk -F'b:' '/a:/ {print $2}')`,
   '$(printf "%s-%02d" a $n)',
 )
 const knownTest = pick(
@@ -126,15 +130,20 @@ function evaluate(script: string) {
     secrets: {},
     variables: new Map(),
     unsetNames: new Set(),
+    substitutions: [],
   })
   const setup = new Setup()
-  const report = new ServiceSetup(service, {
+  const report = new ServiceSetup(
+    service,
+    {
+      brokerIds: ['1'],
+      hasAuthorizer: false,
+      hostNames: [],
+      strangerNames: [],
+      serviceNames: [],
+    },
     setup,
-    brokerCount: 1,
-    hostNames: [],
-    strangerNames: [],
-    serviceNames: [],
-  })
+  )
     .describe()
     .join('\n')
   const topics = new Map(
@@ -151,19 +160,19 @@ function askBash(runs: readonly { readonly script: string; readonly answers: num
   const quote = (text: string) => `'${text.replaceAll("'", String.raw`'\''`)}'`
   const lines = runs.map(
     ({ script, answers }) =>
-      `(export ANSWERS=${answers}; set -- one 2; eval ${quote(script)}) 3>&1 >/dev/null 2>&1 </dev/null; echo END`,
+      `(export ANSWERS=${answers}; set -- one 2; eval ${quote(script)}) 3>&1 >/dev/null 2>&1 </dev/null; echo END$?`,
   )
   const output = execFileSync('bash', ['--norc'], {
     input: [STAND_INS, ...lines].join('\n'),
     env: { PATH: process.env['PATH'], ...ENVIRONMENT },
     encoding: 'utf8',
   })
-  return output.split('END\n').map((text) => {
+  return [...output.matchAll(/(.*?)END(\d+)\n/gs)].map(([, text = '', code]) => {
     const entries = [...text.matchAll(/^(\S+) (.*)$/gm)].map(
       ([, name = '', settings = '']) => [name, settings.trim()] as const,
     )
     // The first creation of a topic counts.
-    return new Map(entries.toReversed())
+    return { topics: new Map(entries.toReversed()), code }
   })
 }
 
@@ -177,14 +186,25 @@ const sample = (hasMystery: boolean) =>
     numRuns: caseCount(hasMystery ? 400 : 1_000),
   })
 
-it('creates exactly the topics that bash asks for, and doubts none', needsBash, async () => {
-  const scripts = await sample(false)
-  const truths = askBash(scripts.map((script) => ({ script, answers: 0 })))
-  for (const [index, script] of scripts.entries()) {
-    const { topics, report } = evaluate(script)
-    expect({ topics, report }, script).toEqual({ topics: truths[index], report: '' })
-  }
-})
+it(
+  'creates exactly the topics that bash asks for, doubts none, and fails as bash does',
+  needsBash,
+  async () => {
+    const scripts = await sample(false)
+    const truths = askBash(scripts.map((script) => ({ script, answers: 0 })))
+    for (const [index, script] of scripts.entries()) {
+      const { topics, report } = evaluate(script)
+      const truth = truths[index]
+      const hasFailed = truth?.code !== '0' && topics.size > 0
+      expect({ topics, report }, script).toEqual({
+        topics: truth?.topics,
+        report: hasFailed
+          ? `It ends with the exit code ${truth?.code}, so any later command does not run.`
+          : '',
+      })
+    }
+  },
+)
 
 it(
   'doubts each topic that depends on an unknown program, whatever that program answers',
@@ -197,7 +217,7 @@ it(
     let certainCount = 0
     for (const [index, { script, answers }] of runs.entries()) {
       const { topics, doubts, report } = evaluate(script)
-      const truth = truths[index] ?? new Map<string, string>()
+      const truth = truths[index]?.topics ?? new Map<string, string>()
       const message = `${script}\nanswers: ${answers}\n${report}`
       const certain = [...topics].filter(([name]) => !doubts.has(name))
       certainCount += certain.length

@@ -35,8 +35,12 @@ const MAX_SCRIPT_SECONDS = 10
 
 let limiter: TimeLimiter | undefined
 
-/** Passes each program to `answer`, in the order of the scripts. Returns what Loupe has not understood. */
-export function runScripts(service: ComposeService, answer: Container['answer']): string[] {
+/**
+ * Passes each program to `answer`, in the order of the scripts. Returns what Loupe has not understood, and the status with
+ * which the container exits.
+ */
+export function runScripts(service: ComposeService, answer: Container['answer']) {
+  let status = SUCCESS
   const container: Container = {
     service,
     answer,
@@ -45,6 +49,7 @@ export function runScripts(service: ComposeService, answer: Container['answer'])
     writes: [],
     gaps: new Set(),
     jobDoubt: null,
+    missingFile: null,
     stepCount: 0,
     depth: 0,
   }
@@ -56,7 +61,10 @@ export function runScripts(service: ComposeService, answer: Container['answer'])
       shell.frames[0]?.set(name, { ...toCell(value), isExported: true })
     try {
       limiter ??= new TimeLimiter()
-      limiter.run(MAX_SCRIPT_SECONDS * 1_000, () => shell.until('exit', () => runProgram(shell, words)))
+      limiter.run(MAX_SCRIPT_SECONDS * 1_000, () => {
+        const result = shell.until('exit', () => runProgram(shell, words))
+        if (words === service.command) status = result
+      })
     } catch (error) {
       if (error instanceof LimitError) container.gaps.add(error.message)
       else if (error instanceof TimeLimitError)
@@ -74,7 +82,7 @@ export function runScripts(service: ComposeService, answer: Container['answer'])
   service.writtenFiles.replace(
     written.map(([name, { items, doubt }]) => [name, (items?.get('0') ?? '') + (doubt ? UNKNOWN : '')]),
   )
-  return [...container.gaps]
+  return { gaps: [...container.gaps], status }
 }
 
 function run(shell: Shell, nodes: readonly Node[]): Status {

@@ -40,6 +40,8 @@ export interface Call {
   /** False on a way that was not guessed. */
   readonly isTaken: boolean
   readonly isBackground: boolean
+  /** That of the container, at the time of the call. */
+  readonly missingFile: string | null
   /** The exported variables. */
   readonly environment: ReadonlyMap<string, string>
 }
@@ -64,6 +66,8 @@ export interface Container {
   readonly gaps: Set<string>
   /** Not null if a job in the background may have failed. */
   jobDoubt: Doubt
+  /** The first file that a test has not found in a mounted folder. In Docker, an earlier run may have left it there. */
+  missingFile: string | null
   stepCount: number
   depth: number
 }

@@ -14,6 +14,9 @@ const toLines = (text: string) => (text === '' ? [] : text.replace(/\n$/, '').sp
 const fromLines = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('')
 const unescape = (text: string) => text.replaceAll(/\\(.)/gs, (all, key: string) => ESCAPES[key] ?? all)
 const hasRareEscape = (text: string) => /\\[\dabcefuvx]/.test(text)
+/** In a basic expression, these characters are special only after a backslash. */
+const toExtended = (text: string) =>
+  text.replaceAll(/\\?[+?(){}|]/g, (token) => (token.length === 1 ? `\\${token}` : token.charAt(1)))
 
 const TOOLS: Readonly<Record<string, Tool>> = {
   echo: (args) => {
@@ -47,13 +50,20 @@ const TOOLS: Readonly<Record<string, Tool>> = {
   grep: (args, input) => {
     const flags = args.filter((word) => /^-[a-zA-Z-]/.test(word) && word !== '--').join('')
     const [text, ...files] = args.filter((word) => !/^-[a-zA-Z-]/.test(word))
-    if (text === undefined || files.length > 1 || !/^(-[qxwvicEFs]+)*$/.test(flags) || /\\[<>]|\n/.test(text))
-      return null
-    // In a basic expression, these characters are special only after a backslash.
-    const basic = text.replaceAll(/\\?[+?(){}|]/g, (token) =>
-      token.length === 1 ? `\\${token}` : token.charAt(1),
+    if (
+      text === undefined ||
+      files.length > 1 ||
+      !/^(-[qxwvicoEFPs]+)*$/.test(flags) ||
+      /\\[<>]|\n/.test(text)
     )
-    let source = flags.includes('F') ? escapeRegex(text) : withClasses(flags.includes('E') ? text : basic)
+      return null
+    const isPerl = flags.includes('P')
+    if (isPerl && /\\[^KdsSwb.]|\(\?[^:<=!]|[*+]\+/.test(text)) return null
+    // Perl's `\K` leaves what precedes it out of the match.
+    const extended = isPerl ? text.replace(/^(.*)\\K/, '(?<=$1)') : text
+    let source = flags.includes('F')
+      ? escapeRegex(text)
+      : withClasses(/[EP]/.test(flags) ? extended : toExtended(text))
     if (flags.includes('w')) source = String.raw`(?<!\w)(?:${source})(?!\w)`
     // Pattern cost: `runScripts` has a time limit.
     const pattern = new RegExp(
@@ -62,7 +72,12 @@ const TOOLS: Readonly<Record<string, Tool>> = {
     )
     const whole = input(files)
     const lines = toLines(whole).filter((line) => pattern.test(line) !== flags.includes('v'))
-    const output = flags.includes('c') ? `${lines.length}\n` : fromLines(lines)
+    // Pattern cost: `runScripts` has a time limit.
+    const everyMatch = new RegExp(pattern, `${pattern.flags}g`)
+    const shownLines = flags.includes('o')
+      ? lines.flatMap((line) => line.match(everyMatch) ?? []).filter(Boolean)
+      : lines
+    const output = flags.includes('c') ? `${lines.length}\n` : fromLines(shownLines)
     return {
       output: flags.includes('q') ? '' : output,
       code: Number(lines.length === 0 && !whole.includes(UNKNOWN)),
@@ -90,13 +105,26 @@ const TOOLS: Readonly<Record<string, Tool>> = {
       from.includes(each) ? (to[from.lastIndexOf(each)] ?? to.slice(-1)) : each,
     )
   },
+  head: (args, input) => {
+    const [, count] = /^-(?:n ?)?(\d+)$/.exec(args.join(' ')) ?? []
+    return count === undefined ? null : fromLines(toLines(input()).slice(0, Number(count)))
+  },
   wc: (args, input) => (args.join() === '-l' ? `${input().split('\n').length - 1}\n` : null),
   awk: (args, input) => {
     const { options, operands, last } = readOptions(args, /^$/)
-    const [separator, field] = [last('-F'), /^\{\s*print \$([1-9])\s*\}$/.exec(operands[0] ?? '')?.[1]]
-    if (field === undefined || options.listUnused().length > 0 || !/^\S?$/.test(separator ?? '')) return null
+    const separator = last('-F')
+    const [, word = '', field] =
+      /^(?:\/([\w: -]+)\/\s*)?\{\s*print \$([1-9])\s*\}$/.exec(operands[0] ?? '') ?? []
+    // A separator of several characters is a pattern, so it must be plain text.
+    if (
+      field === undefined ||
+      options.listUnused().length > 0 ||
+      !/^(\S?|[\w:= ]{2,})$/.test(separator ?? '')
+    )
+      return null
     const split = (line: string) => (separator ? line.split(separator) : line.trim().split(/\s+/))
-    return fromLines(toLines(input(operands.slice(1))).map((line) => split(line)[Number(field) - 1] ?? ''))
+    const lines = toLines(input(operands.slice(1))).filter((line) => line.includes(word))
+    return fromLines(lines.map((line) => split(line)[Number(field) - 1] ?? ''))
   },
   xargs: (_, input) => {
     const text = input()
