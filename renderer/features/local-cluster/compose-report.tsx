@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { asBoolean, readStored, writeStored } from '../../lib/local-store.ts'
+import { CopyButton } from '../../ui/copy-button.tsx'
 import { Fold } from '../../ui/fold.tsx'
 
 /** Says what a cluster has taken from its Compose file, and what it has left out. It opens by itself only once. */
@@ -22,10 +23,11 @@ function Report({
     if (hasReport) writeStored(storageKey, true)
   }, [hasReport, storageKey])
   const leftOutCount = report?.leftOut.length ?? 0
+  const command = report?.docker[1]
   const sections = Object.entries({
+    'Stays with Docker': report?.docker ?? [], // first, because the user must run its command
     Taken: report?.taken ?? [],
     'Left out or changed': report?.leftOut ?? [],
-    'Stays with Docker': report?.docker ?? [],
   }).filter(([, lines]) => lines.length > 0)
   return (
     <div className="compose-report">
@@ -48,9 +50,16 @@ function Report({
             <section key={title}>
               <strong>{title}</strong>
               <ul>
-                {lines.map((line) => (
-                  <li key={line}>{line}</li>
-                ))}
+                {lines.map((line) =>
+                  line === command ? (
+                    <li key={line} className="compose-report__command">
+                      <code className="mono">{line}</code>
+                      <CopyButton text={line} what="the command" isSmall />
+                    </li>
+                  ) : (
+                    <li key={line}>{line}</li>
+                  ),
+                )}
               </ul>
             </section>
           ))}
