@@ -6,6 +6,8 @@
 export interface LogConfig {
   /** True for a topic of an exact copy, whose limits of retention and compaction are lifted. */
   readonly keepsRecords?: boolean
+  /** Set if the topic was in the snapshot that was restored last. */
+  readonly restore?: LogRestore | undefined
   readonly segmentBytes: number
   readonly segmentMs: number
   readonly segmentJitterMs: number
@@ -47,4 +49,23 @@ export interface LogConfig {
   readonly flushMessages: number
   /** Maximum time before records are flushed to disk (`flush.ms`). */
   readonly flushMs: number
+}
+
+/** The restore of a snapshot, as it concerns the logs of one topic. */
+export interface LogRestore {
+  readonly restoredAtMs: number
+  /** The batches with a lower leader epoch are from the snapshot. */
+  readonly firstLeaderEpoch: number
+  /** The limit at the time of the restore. -1: no limit. */
+  readonly retentionMs: number
+  /** The limit for the local disk at the time of the restore. -1: no limit. */
+  readonly localRetentionMs: number
+}
+
+/** Returns the limits for the local part of a tiered log. */
+export function localRetentionOf(config: LogConfig): Pick<LogConfig, 'retentionMs' | 'retentionBytes'> {
+  return {
+    retentionMs: config.localRetentionMs === -2 ? config.retentionMs : config.localRetentionMs,
+    retentionBytes: config.localRetentionBytes === -2 ? config.retentionBytes : config.localRetentionBytes,
+  }
 }

@@ -21,6 +21,8 @@ export interface StartMessage {
   readonly nodeId: number
   readonly role: NodeRole
   readonly clusterId: string
+  /** See `ClusterDescription.restoreCount`. */
+  readonly restoreCount?: number | undefined
   readonly host: string
   /** The port of the node. 0 selects a free port. */
   readonly port: number

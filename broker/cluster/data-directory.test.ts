@@ -99,6 +99,30 @@ describe('the data directory', () => {
     expect(fs.readdirSync(directory).filter((name) => name.startsWith('node-'))).toEqual([])
   })
 
+  it('counts each restore and each deletion of the data, whatever count a snapshot contains', async () => {
+    const first = lockDataDirectory()
+    first.clear()
+    first.clear()
+    expect(first.description.restoreCount).toBe(2)
+    first.release({ remove: false })
+    for (const [savedCount, expectedCount] of [
+      [undefined, 3],
+      [1, 4],
+      [7, 8],
+    ]) {
+      const before = lockDataDirectory()
+      await before.replaceState('id', async (folder) => {
+        fs.mkdirSync(folder)
+        const saved = { ...before.description, restoreCount: savedCount }
+        fs.writeFileSync(path.join(folder, 'cluster.json'), JSON.stringify(saved))
+      })
+      before.release({ remove: false })
+      const after = lockDataDirectory()
+      expect(after.description.restoreCount).toBe(expectedCount)
+      after.release({ remove: false })
+    }
+  })
+
   it('forgets that Connect was used when the data is cleared', () => {
     const dataDirectory = lockDataDirectory()
     fs.writeFileSync(path.join(directory, 'connect.json'), '{"version":1}')

@@ -75,12 +75,17 @@ export interface ClusterDescription {
   readonly clusterId: string
   /** Set by each `replaceState`. After it, an offset of the same topic id can hold another record. */
   readonly restoreId?: string
+  /**
+   * Raised by each `replaceState` and `clear`. A controller that finds a lower number in its metadata records the
+   * restore there (`controller/restore-commands.ts`).
+   */
+  readonly restoreCount?: number
 }
 
 /** A locked data directory. `release` unlocks the directory. */
 export class DataDirectory {
   readonly path: string
-  readonly description: ClusterDescription
+  #description: ClusterDescription
   /** True if no node had stored anything when the directory was locked. */
   readonly isNew: boolean
   readonly #unlock: () => void
@@ -88,9 +93,13 @@ export class DataDirectory {
 
   private constructor(directory: string, description: ClusterDescription, unlock: () => void) {
     this.path = directory
-    this.description = description
+    this.#description = description
     this.isNew = !fs.readdirSync(directory).some((name) => NODE_DIRECTORY_PATTERN.test(name))
     this.#unlock = unlock
+  }
+
+  get description(): ClusterDescription {
+    return this.#description
   }
 
   /**
@@ -242,6 +251,13 @@ export class DataDirectory {
 
   /** Deletes the data of all nodes and keeps the lock. */
   clear(): void {
+    this.#deleteData()
+    const description = { ...this.#description, restoreCount: nextRestoreCount(this.#description) }
+    replaceFileSync(path.join(this.path, DESCRIPTION_FILE), `${JSON.stringify(description, null, 2)}\n`)
+    this.#description = description
+  }
+
+  #deleteData(): void {
     for (const name of fs.readdirSync(this.path)) {
       if (isDataFile(name)) fs.rmSync(path.join(this.path, name), { recursive: true, force: true })
     }
@@ -262,7 +278,8 @@ export class DataDirectory {
     try {
       await write(copying)
       const description = readOrCreateDescription(copying, () => this.description.clusterId)
-      const text = JSON.stringify({ ...description, restoreId }, null, 2)
+      const restoreCount = nextRestoreCount(description, this.#description)
+      const text = JSON.stringify({ ...description, restoreId, restoreCount }, null, 2)
       fs.writeFileSync(path.join(copying, DESCRIPTION_FILE), text, { flush: true })
       renameSync(copying, path.join(this.path, RESTORE_FOLDERS.complete))
     } finally {
@@ -291,7 +308,7 @@ export class DataDirectory {
     if (this.#isReleased) return // another process may have locked the directory since it was released
     this.#isReleased = true
     if (options.remove) {
-      this.clear()
+      this.#deleteData()
       for (const name of CLUSTER_FILES)
         fs.rmSync(path.join(this.path, name), { recursive: true, force: true })
     }
@@ -320,6 +337,10 @@ function finishReplacement(directory: string): void {
   fs.rmSync(installing, { recursive: true })
 }
 
+function nextRestoreCount(...descriptions: readonly ClusterDescription[]): number {
+  return Math.max(...descriptions.map(({ restoreCount = 0 }) => restoreCount)) + 1
+}
+
 function isStateFile(name: string): boolean {
   return isDataFile(name) || name === DESCRIPTION_FILE || name === BROKERS_FILE
 }
@@ -344,9 +365,15 @@ function readOrCreateDescription(directory: string, newClusterId: () => string):
     replaceFileSync(file, `${JSON.stringify(newDescription, null, 2)}\n`)
     return newDescription
   }
-  const { layoutVersion, clusterId, restoreId } = parseObject(fs.readFileSync(file, 'utf8')) ?? {}
+  const { layoutVersion, clusterId, restoreId, restoreCount } =
+    parseObject(fs.readFileSync(file, 'utf8')) ?? {}
   if (layoutVersion === LAYOUT_VERSION && typeof clusterId === 'string')
-    return { layoutVersion, clusterId, ...(typeof restoreId === 'string' && { restoreId }) }
+    return {
+      layoutVersion,
+      clusterId,
+      ...(typeof restoreId === 'string' && { restoreId }),
+      ...(Number.isInteger(restoreCount) && { restoreCount: Number(restoreCount) }),
+    }
   throw new DataDirectoryError(
     'INCOMPATIBLE',
     `${file} was not written by this version of Loupe, which reads layout ${LAYOUT_VERSION}. Choose another directory with --data-dir, or move this directory to another location.`,

@@ -24,6 +24,7 @@ export function createStartMessage(
     nodeId: node.nodeId,
     role: node.role,
     clusterId: directory.description.clusterId,
+    restoreCount: directory.description.restoreCount,
     host: options.host,
     port: node.port > 0 ? node.port : defaultPort,
     metricsPort: node.metricsPort,

@@ -27,6 +27,7 @@ import type { Decision } from './decision.ts'
 import { createElectionPolicy, type ElectionPolicy, recordsForPreferredLeaders } from './elections.ts'
 import { initialFeatureRecords } from './feature-commands.ts'
 import type { QuorumDriver, QuorumListener } from './quorum-driver.ts'
+import { restoreRecords } from './restore-commands.ts'
 import type { LoadedSnapshot } from './snapshot-store.ts'
 import { expiredTokenRecords } from './token-commands.ts'
 
@@ -46,6 +47,8 @@ const TOKEN_CHECK_INTERVAL_MS = HOUR_MS
 export interface ControllerSettings {
   readonly nodeId: number
   readonly clusterId: string
+  /** How often the data of the cluster has been replaced. Default: 0. */
+  readonly restoreCount?: number | undefined
   /** broker.session.timeout.ms */
   readonly brokerSessionTimeoutMs: number
   /**
@@ -137,7 +140,7 @@ export class Controller implements QuorumListener {
       this.sessions.start(broker.brokerId, broker.brokerEpoch)
     }
     const { clock } = this.#runtime
-    const { leaderBalanceIntervalMs } = this.settings
+    const { leaderBalanceIntervalMs, restoreCount = 0, staticConfigs } = this.settings
     this.#watchSessions()
     this.#cancelTimerFunctions.push(clock.every(TOKEN_CHECK_INTERVAL_MS, () => this.#removeExpiredTokens()))
     if (leaderBalanceIntervalMs !== null) {
@@ -147,6 +150,8 @@ export class Controller implements QuorumListener {
       (image) => ({
         records: [
           ...initialFeatureRecords(image, this.settings.release),
+          // This is the first command, so every broker replays the restore before its own registration.
+          ...restoreRecords(image, { restoreCount, nowMs: clock.nowMs(), staticConfigs }),
           ...[
             ...(image.features.size === 0 ? this.settings.bootstrapCredentials : []),
             ...this.settings.initialCredentials.filter((credential) =>

@@ -306,7 +306,7 @@ function partitionRecord(
     addingReplicas: [],
     leader,
     leaderRecoveryState: 0,
-    leaderEpoch: partition.leaderEpoch ?? 0,
+    leaderEpoch: Math.max(partition.leaderEpoch ?? 0, image.restore.record.firstLeaderEpoch),
     partitionEpoch: 0,
     directories: partition.replicas.map((brokerId) => initialDirectoryId(image.brokers.get(brokerId))),
     eligibleLeaderReplicas: null,

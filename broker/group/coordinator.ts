@@ -11,6 +11,7 @@ import type { GroupSettings } from '../config/group-settings.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'
 import { ShardManager } from '../coordinator/shard-manager.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
+import { RestoreImage } from '../metadata/restore.ts'
 import { Meter } from '../metrics/meter.ts'
 import type { Partition } from '../replication/partition.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
@@ -55,6 +56,7 @@ import {
 } from './offsets.ts'
 import { OFFSETS_TOPIC } from './offsets-topic.ts'
 import type { TransactionalProducer } from './records.ts'
+import { findRestoreRefusal } from './restore-refusal.ts'
 import { GroupShard } from './shard.ts'
 import type { ShareRequestHandler } from './share/share-requests.ts'
 import { type HeartbeatResult } from './streams/streams-requests.ts'
@@ -78,6 +80,8 @@ export interface CommitRequest extends Committer {
   readonly groupId: string
   /** How long the offsets are retained, in milliseconds. -1 means the broker's default. */
   readonly retentionTimeMs: number
+  /** The name that the client library has sent in ApiVersions. */
+  readonly softwareName?: string
 }
 
 /** The group coordinator of one broker. */
@@ -190,7 +194,7 @@ export class GroupCoordinator implements LeadershipListener {
     client: ConsumerClient,
   ): Promise<ConsumerGroupHeartbeatResponseInput> {
     const shard = this.shardOf(request.groupId, 'named')
-    if (request.memberEpoch === JOIN_EPOCH) this.#checkGroupLimit(shard, request.groupId)
+    this.#checkHeartbeat(shard, request)
     return shard.consumerRequests.heartbeat(request, client)
   }
 
@@ -222,7 +226,7 @@ export class GroupCoordinator implements LeadershipListener {
     client: GroupClient,
   ): Promise<ShareGroupHeartbeatResponseInput> {
     const shard = this.shardOf(request.groupId, 'named')
-    if (request.memberEpoch === JOIN_EPOCH) this.#checkGroupLimit(shard, request.groupId)
+    this.#checkHeartbeat(shard, request)
     return shard.shareRequests.heartbeat(request, client)
   }
 
@@ -232,7 +236,7 @@ export class GroupCoordinator implements LeadershipListener {
     client: GroupClient,
   ): Promise<HeartbeatResult> {
     const shard = this.shardOf(request.groupId, 'named')
-    if (request.memberEpoch === JOIN_EPOCH) this.#checkGroupLimit(shard, request.groupId)
+    this.#checkHeartbeat(shard, request)
     return shard.streamsRequests.heartbeat(request, client)
   }
 
@@ -361,6 +365,7 @@ export class GroupCoordinator implements LeadershipListener {
     const allGroups: ListedGroup[] = []
     for (const shard of this.#shards.all()) {
       if (shard.log.isLoading) continue
+      if (shard.log.isActive) shard.removeAllRestoredMembers()
       for (const groupId of shard.groupIds()) {
         const owningGroups = shard.groupsContaining(groupId)
         if (owningGroups !== undefined) allGroups.push(owningGroups.list(groupId))
@@ -378,7 +383,23 @@ export class GroupCoordinator implements LeadershipListener {
     if ((idRule === 'named' && groupId === '') || groupId.length > MAX_NAME_LENGTH) {
       throw new KafkaError('INVALID_GROUP_ID')
     }
-    return this.#shards.require(groupId)
+    const shard = this.#shards.require(groupId)
+    if (!shard.removeRestoredMembers(groupId)) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
+    return shard
+  }
+
+  /** @throws KafkaError COORDINATOR_NOT_AVAILABLE, UNKNOWN_MEMBER_ID. */
+  #checkHeartbeat(
+    shard: GroupShard,
+    request: { readonly groupId: string; readonly memberEpoch: number },
+  ): void {
+    const { groupId, memberEpoch } = request
+    if (memberEpoch === JOIN_EPOCH) return this.#checkGroupLimit(shard, groupId)
+    if (memberEpoch < JOIN_EPOCH || this.#options.image.restore === RestoreImage.NONE) return
+    // A restore can discard a group that has members. GROUP_ID_NOT_FOUND would be fatal for them; this lets them join again.
+    const groups = shard.groupsContaining(groupId)
+    if (groups === undefined || (groups === shard.classic && groups.isEmpty(groupId)))
+      throw new KafkaError('UNKNOWN_MEMBER_ID', `The member is not in the restored group ${groupId}.`)
   }
 
   /** @throws KafkaError COORDINATOR_NOT_AVAILABLE when a new group would exceed `MAX_GROUPS`. */
@@ -420,6 +441,7 @@ export class GroupCoordinator implements LeadershipListener {
       retentionTimeMs: request.retentionTimeMs,
       nowMs: this.#options.runtime.clock.nowMs(),
       maxMetadataBytes: this.#options.settings().offsetMetadataMaxBytes,
+      findRefusal: (offset) => findRestoreRefusal(this.#options.image, request, offset),
     })
   }
 

@@ -111,6 +111,8 @@ export interface GroupsOfType {
   checkOffsetFetch(groupId: string, fetcher: OffsetFetcher): void
   /** The rule for the expiry of committed offsets, or null if they do not expire. */
   expiryRule(groupId: string): ExpiryRule | null
+  /** Removes all members, and stores that in the background. They can remain if the append fails. */
+  removeMembers(groupId: string): void
   /** Returns the tombstones that delete the group, but not its committed offsets. */
   decideRemoval(groupId: string): readonly CoordinatorRecord[]
   /** Removes a group from memory. Called after its records were deleted. */

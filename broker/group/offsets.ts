@@ -62,6 +62,8 @@ export function decideCommit(
     readonly retentionTimeMs: number
     readonly nowMs: number
     readonly maxMetadataBytes: number
+    /** Returns the error for an offset that must not be stored, or null. */
+    readonly findRefusal: (offset: OffsetToCommit) => ErrorName | null
   },
 ): OffsetDecision {
   const { group, nowMs, retentionTimeMs } = command
@@ -69,8 +71,11 @@ export function decideCommit(
     retentionTimeMs === USE_DEFAULT_RETENTION_MS ? NO_EXPIRY : clampTimestamp(nowMs + retentionTimeMs)
   const records: ClassicGroupOrOffsetRecord[] = []
   let offsetCount = state.offsets.offsetCountOf(group)
-  const outcomes = command.offsets.map(({ topic, partition, ...committed }): ErrorName => {
+  const outcomes = command.offsets.map((offset): ErrorName => {
+    const { topic, partition, ...committed } = offset
     if (committed.metadata.length > command.maxMetadataBytes) return 'OFFSET_METADATA_TOO_LARGE'
+    const refusal = command.findRefusal(offset)
+    if (refusal !== null) return refusal
     if (state.offsets.get({ group, topic, partition }) === undefined) {
       if (offsetCount >= MAX_GROUP_OFFSETS) return 'INVALID_COMMIT_OFFSET_SIZE'
       offsetCount += 1
@@ -150,16 +155,15 @@ export function decideExpiry(
     readonly rule: ExpiryRule | null
     readonly nowMs: number
     readonly retentionMs: number
+    /** Offsets from a snapshot age from this time. */
+    readonly restoredAtMs: number
   },
 ): ClassicGroupOrOffsetRecord[] {
-  const { group, rule, nowMs, retentionMs } = command
+  const { group } = command
   const records: ClassicGroupOrOffsetRecord[] = []
   for (const [topic, offsets] of state.offsets.offsetsOf(group)) {
     for (const [partition, storedOffset] of offsets) {
-      if (
-        isExpired(storedOffset, { topic, rule, nowMs, retentionMs }) &&
-        !isUnstable(state, { group, topic, partition })
-      ) {
+      if (isExpired(storedOffset, { ...command, topic }) && !isUnstable(state, { group, topic, partition })) {
         records.push({ type: 'offset', group, topic, partition, value: null })
       }
     }
@@ -174,12 +178,16 @@ function isExpired(
     readonly rule: ExpiryRule | null
     readonly nowMs: number
     readonly retentionMs: number
+    readonly restoredAtMs: number
   },
 ): boolean {
   if (context.rule === null || context.rule.isSubscribed(context.topic)) return false
-  if (storedOffset.expireTimestamp !== NO_EXPIRY) return context.nowMs >= storedOffset.expireTimestamp
-  const retentionStartMs = context.rule.emptySinceMs ?? storedOffset.commitTimestamp
-  return context.nowMs - retentionStartMs >= context.retentionMs
+  const { nowMs, restoredAtMs } = context
+  const { commitTimestamp, expireTimestamp } = storedOffset
+  if (expireTimestamp !== NO_EXPIRY)
+    return nowMs - Math.max(0, restoredAtMs - commitTimestamp) >= expireTimestamp
+  const retentionStartMs = Math.max(context.rule.emptySinceMs ?? commitTimestamp, restoredAtMs)
+  return nowMs - retentionStartMs >= context.retentionMs
 }
 
 /**

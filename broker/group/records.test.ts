@@ -153,6 +153,7 @@ describe('decideCommit', () => {
       retentionTimeMs: -1,
       nowMs: 10,
       maxMetadataBytes: 3,
+      findRefusal: () => null,
     })
     expect(outcomes).toEqual(['NONE', 'OFFSET_METADATA_TOO_LARGE', 'NONE'])
     expect(records).toMatchObject([

@@ -59,6 +59,8 @@ export class GroupShard implements CoordinatorShard {
    */
   readonly groupsByType: readonly GroupsOfType[]
   readonly #options: GroupShardOptions
+  /** The groups whose last record is from a restored snapshot, until their members are removed. */
+  readonly #restoredGroupIds = new Set<string>()
 
   constructor(log: ShardLog, options: GroupShardOptions) {
     this.log = log
@@ -89,6 +91,12 @@ export class GroupShard implements CoordinatorShard {
   replayRecord(key: Buffer, value: Buffer | null, header: BatchHeader): void {
     const record = decodeRecord(key, value)
     if (record === null) return
+    if (record.type !== 'offset') {
+      const groupId = record.type === 'group' ? record.group : record.key.groupId
+      if (header.partitionLeaderEpoch < this.#options.image.restore.record.firstLeaderEpoch)
+        this.#restoredGroupIds.add(groupId)
+      else this.#restoredGroupIds.delete(groupId)
+    }
     if (!header.isTransactional) this.#replay(record)
     else if (isClassicGroupOrOffsetRecord(record)) replayInTransaction(this.state, header.producerId, record)
   }
@@ -99,12 +107,30 @@ export class GroupShard implements CoordinatorShard {
 
   onLoaded(recordCount: number): void {
     for (const groups of this.groupsByType) groups.onLoaded()
+    this.removeAllRestoredMembers()
     if (recordCount === 0) return
     this.#options.logger.info('loaded groups', {
       partition: this.log.partition.partition,
       records: recordCount,
       groups: this.groupCount,
     })
+  }
+
+  /**
+   * Removes the members that a group had in a restored snapshot. Those that still run have read further, and must join
+   * again. Returns false if members remain, because the append has failed.
+   */
+  removeRestoredMembers(groupId: string): boolean {
+    if (!this.#restoredGroupIds.has(groupId)) return true
+    const groups = this.groupsContaining(groupId)
+    if (groups?.isEmpty(groupId) === false) groups.removeMembers(groupId)
+    if (groups?.isEmpty(groupId) === false) return false
+    this.#restoredGroupIds.delete(groupId)
+    return true
+  }
+
+  removeAllRestoredMembers(): void {
+    for (const groupId of this.#restoredGroupIds) if (!this.removeRestoredMembers(groupId)) return
   }
 
   onClosed(): void {
@@ -197,7 +223,7 @@ export class GroupShard implements CoordinatorShard {
 
   /** Deletes expired offsets. Also deletes empty groups without committed offsets. */
   async expireOffsetsAndGroups(): Promise<void> {
-    const { settings } = this.#options
+    const { settings, image } = this.#options
     const groupIds = [...this.groupIds()]
     for (const groupId of groupIds) {
       const groups = this.groupsContaining(groupId)
@@ -207,6 +233,7 @@ export class GroupShard implements CoordinatorShard {
         rule: groups.expiryRule(groupId),
         nowMs: this.#options.clock.nowMs(),
         retentionMs: settings().offsetsRetentionMs,
+        restoredAtMs: image.restore.record.restoredAtMs,
       })
       const haveAllOffsetsExpired = records.length === this.state.offsets.offsetCountOf(groupId)
       const isInTransaction = () => listUnstableOffsets(this.state).some(({ group }) => group === groupId)

@@ -79,7 +79,7 @@ export const txnOffsetCommitHandler = brokerHandler({
           metadata: partition.committedMetadata ?? '',
         })),
     )
-    const outcomes = offsets.length > 0 ? await commit(services, request, { offsets, version }) : []
+    const outcomes = offsets.length > 0 ? await commit(services, request, { offsets, version, session }) : []
     let outcomeIndex = 0
     const results = topics.map(({ name, topicId, partitions }) => ({
       name,
@@ -113,6 +113,7 @@ async function commit(
   input: {
     readonly offsets: Parameters<BrokerServices['groups']['commitInTransaction']>[2]
     readonly version: number
+    readonly session: Session
   },
 ): Promise<readonly ErrorName[]> {
   const producer = { producerId: request.producerId, producerEpoch: request.producerEpoch }
@@ -127,6 +128,7 @@ async function commit(
         groupInstanceId: request.groupInstanceId,
         generationId: request.generationId,
         retentionTimeMs: USE_DEFAULT_RETENTION_MS,
+        softwareName: input.session.software.name,
         isTransactional: true,
         supportsGroupErrorCodes: input.version >= FIRST_VERSION_WITH_TOPIC_IDS,
       },

@@ -12,6 +12,7 @@ import { CleanerTransactionTracker } from './cleaner-transaction-tracker.ts'
 import { type CompactionPlan, groupSegments } from './compaction-plan.ts'
 import type { FileHandles } from './file-handles.ts'
 import { OffsetMap } from './offset-map.ts'
+import type { RestoredRecords } from './restored-records.ts'
 import type { Segment } from './segment.ts'
 import type { AbortedTransaction } from './transaction-index.ts'
 
@@ -55,6 +56,7 @@ export interface CompactionHost {
 /** Options of a compaction pass. */
 export interface CompactionOptions {
   readonly config: LogConfig
+  readonly restored: RestoredRecords | undefined
   readonly nowMs: number
   /** Size of the offset map (key to latest offset), in bytes. */
   readonly offsetMapBytes: number
@@ -271,8 +273,13 @@ class CompactionPass {
     header: BatchHeader,
     transactions: CleanerTransactionTracker,
   ): Generator<CompactionStep, Buffer | 'whole' | null, void> {
-    const { nowMs, config } = this.#options
-    const isPastDeleteHorizon = header.hasDeleteHorizon && header.baseTimestampMs <= nowMs
+    const { nowMs, config, restored } = this.#options
+    // A restored tombstone stays for a whole `delete.retention.ms`, whatever horizon it was saved with.
+    const isHeld =
+      restored !== undefined &&
+      header.baseOffset < restored.endOffset &&
+      nowMs - restored.restoredAtMs < config.deleteRetentionMs
+    const isPastDeleteHorizon = header.hasDeleteHorizon && header.baseTimestampMs <= nowMs && !isHeld
     const newDeleteHorizonMs = Math.min(nowMs + config.deleteRetentionMs, Number.MAX_SAFE_INTEGER)
     const deleteHorizonMs = header.hasDeleteHorizon ? null : newDeleteHorizonMs
     if (header.isControl) {

@@ -1,5 +1,6 @@
 import type { Int64 } from '../base/int64.ts'
 import type { LogConfig } from '../base/log-config.ts'
+import { agingStartMs, type RestoredRecords } from './restored-records.ts'
 import { MAX_RELATIVE_OFFSET } from './segment.ts'
 
 /** The properties of a closed segment that compaction depends on. */
@@ -19,6 +20,7 @@ export interface PlanInput<ClosedSegment extends PlannedSegment> {
   /** All closed segments, oldest first. */
   readonly closedSegments: readonly ClosedSegment[]
   readonly config: LogConfig
+  readonly restored?: RestoredRecords | undefined
   readonly nowMs: number
   /** The first offset that is not compacted yet. */
   readonly cleanedOffset: number
@@ -47,7 +49,7 @@ export interface CompactionPlan<ClosedSegment extends PlannedSegment = PlannedSe
 export function planCompaction<ClosedSegment extends PlannedSegment>(
   input: PlanInput<ClosedSegment>,
 ): CompactionPlan<ClosedSegment> | null {
-  const { config, nowMs } = input
+  const { config, restored, nowMs } = input
   if (!config.cleanupPolicy.isCompact) return null
   const firstDirtyOffset = Math.max(input.cleanedOffset, input.logStartOffset)
   const segments: ClosedSegment[] = []
@@ -57,10 +59,13 @@ export function planCompaction<ClosedSegment extends PlannedSegment>(
   for (const segment of input.closedSegments) {
     if (segment.nextOffset > input.stableOffset) break
     if (segment.nextOffset > firstDirtyOffset) {
-      const largestTimestampMs = segment.maxTimestampMs < 0 ? segment.createdMs : segment.maxTimestampMs
+      const largestTimestampMs =
+        segment.maxTimestampMs < 0
+          ? segment.createdMs
+          : agingStartMs(restored, segment.baseOffset, segment.maxTimestampMs)
       if (config.minCompactionLagMs > 0 && largestTimestampMs > nowMs - config.minCompactionLagMs) break
       dirtyBytes += segment.sizeBytes
-      const firstTimestampMs = segment.firstTimestampMs() ?? -1
+      const firstTimestampMs = agingStartMs(restored, segment.baseOffset, segment.firstTimestampMs() ?? -1)
       if (firstTimestampMs >= 0 && firstTimestampMs < oldestDirtyTimestampMs)
         oldestDirtyTimestampMs = firstTimestampMs
     }

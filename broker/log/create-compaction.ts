@@ -37,6 +37,7 @@ export function createCompaction(parts: LogParts, cleanedOffset: number): LogCom
     flush: () => log.flush(),
     state: () => ({
       config: log.config,
+      restored: log.restored,
       closedSegments: segmentStore.closedSegments(),
       logStartOffset: log.logStartOffset,
       stableOffset: log.lastStableOffset,

@@ -9,11 +9,13 @@ import {
   compactLog,
 } from './compaction-pass.ts'
 import { type CompactionPlan, planCompaction } from './compaction-plan.ts'
+import type { RestoredRecords } from './restored-records.ts'
 import type { Segment } from './segment.ts'
 
 /** The log state that is needed to plan a compaction pass. */
 export interface CompactionState {
   readonly config: LogConfig
+  readonly restored: RestoredRecords | undefined
   readonly closedSegments: readonly Segment[]
   readonly logStartOffset: number
   /** The last stable offset, capped at the high watermark. Later records can still be aborted or truncated. */
@@ -86,7 +88,8 @@ export class LogCompaction {
     try {
       const plan = await this.#syncAndPlan(pass, options.nowMs)
       if (plan === null) return null
-      pass.steps = compactLog(this.#owner, plan, { ...options, config: this.#owner.state().config })
+      const { config, restored } = this.#owner.state()
+      pass.steps = compactLog(this.#owner, plan, { ...options, config, restored })
       return await this.#runSteps(pass, pass.steps, options.throttle)
     } catch (error) {
       // If the pass was interrupted, its files are already deleted, so a failed sync no longer matters.

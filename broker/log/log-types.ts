@@ -8,6 +8,7 @@ import { DAY_MS, GIB, HOUR_MS, MIB, MINUTE_MS } from '../base/units.ts'
 import type { Timer } from '../metrics/histogram.ts'
 import type { CompressionName } from '../wire/compression/codec.ts'
 import type { FileHandles } from './file-handles.ts'
+import type { RestoredRecords } from './restored-records.ts'
 
 /** Default topic settings of Kafka 4. */
 export const DEFAULT_LOG_CONFIG: LogConfig = {
@@ -58,6 +59,7 @@ export interface OwningLog extends Pick<OpenLogOptions, 'topic' | 'partition' | 
   readonly lastStableOffset: number
   readonly highWatermark: number
   readonly logEndOffset: number
+  readonly restored: RestoredRecords | undefined
   read(options: ReadOptions): ReadResult
   flush(): Promise<void>
   closeWithoutWriting(): void

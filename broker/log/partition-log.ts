@@ -33,6 +33,7 @@ import { recoverEpochs } from './recover-epochs.ts'
 import { initialRecoveryPoint, removeSnapshots, restoreProducers } from './recovery.ts'
 import { LogTiers } from './remote/log-tiers.ts'
 import { type RemoteCheckpoint } from './remote/remote-checkpoint.ts'
+import { holdRestoredRecords, type RestoredRecords } from './restored-records.ts'
 import { splitIntoSegmentChunks } from './segment-chunks.ts'
 import { segmentFileName } from './segment-names.ts'
 import { EMPTY_READ_RESULT } from './segment-reads.ts'
@@ -178,6 +179,14 @@ export class PartitionLog {
     return this.#epochs.latestEpoch
   }
 
+  /** The records that are from a restored snapshot. Undefined if the topic was not in one. */
+  get restored(): RestoredRecords | undefined {
+    const { restore } = this.#config
+    if (restore === undefined) return undefined
+    const firstEntry = this.#epochs.entries.find(({ epoch }) => epoch >= restore.firstLeaderEpoch)
+    return { ...restore, endOffset: firstEntry?.startOffset ?? this.#logEndOffset }
+  }
+
   /** Leader epoch of an offset, or -1 when unknown. */
   leaderEpochOf(offset: number): number {
     return this.#epochs.epochOf(offset)
@@ -223,7 +232,7 @@ export class PartitionLog {
     const usesLogAppendTime = this.#config.messageTimestampType === 'LogAppendTime'
     const conditions = { config: this.#config, nowMs }
     const { bytes, headers, temporaryBytes } = prepareForAppend(records, options.origin, conditions)
-    const duplicate = checkProducedBatches(this.#producers, bytes, headers)
+    const duplicate = checkProducedBatches(this.#producers, bytes, headers, this.restored?.endOffset)
     if (duplicate !== null) return createDuplicateResult(duplicate, this.#logStartOffset)
     const { leaderEpoch } = options
     const headersWithOffsets = assignBatchOffsets(bytes, headers, {
@@ -383,11 +392,14 @@ export class PartitionLog {
     )
   }
 
-  /** Deletes expired segments and returns how many were deleted. @throws KafkaError KAFKA_STORAGE_ERROR. */
-  applyRetention(nowMs: number): number {
+  /**
+   * Deletes expired segments and returns how many were deleted. With `isRequested`, restored records expire by their
+   * timestamps too. @throws KafkaError KAFKA_STORAGE_ERROR.
+   */
+  applyRetention(nowMs: number, { isRequested = false } = {}): number {
     this.#requireOpen()
     return wrapDiskErrors(`Retention of ${this.#name}`, () => {
-      const expiredCount = this.#segmentStore.countExpired(this.#retentionState(nowMs))
+      const expiredCount = this.#segmentStore.countExpired(this.#retentionState(nowMs, isRequested))
       if (expiredCount === 0) return 0
       this.tiers.forgetRemotePart()
       this.compaction.interrupt()
@@ -398,10 +410,16 @@ export class PartitionLog {
     })
   }
 
-  #retentionState(nowMs: number): RetentionState {
+  #retentionState(nowMs: number, isRequested = false): RetentionState {
+    const restored = isRequested ? undefined : this.restored
     const config = this.tiers.isTiered
       ? { ...this.#config, retentionMs: -1, retentionBytes: -1 }
-      : this.#config
+      : holdRestoredRecords(this.#config, {
+          restored,
+          limit: 'retentionMs',
+          startOffset: this.#logStartOffset,
+          nowMs,
+        })
     return { config, nowMs, highWatermark: this.#highWatermark, logStartOffset: this.#logStartOffset }
   }
 
@@ -491,7 +509,7 @@ export class PartitionLog {
       baseOffset: firstHeader.baseOffset,
     })
     wrapDiskErrors(`Appending to ${this.#name}`, () => {
-      if (this.#segmentStore.mustRoll(bytes, headers, this.#config)) this.#roll(headers)
+      if (this.#segmentStore.mustRoll(bytes, headers, this)) this.#roll(headers)
       this.#segmentStore.append(bytes, headers, this.#config)
     })
     this.#logEndOffset = lastHeader.lastOffset + 1

@@ -11,6 +11,7 @@ export function checkProducedBatches(
   producers: ProducerStates,
   records: Buffer,
   headers: readonly BatchHeader[],
+  restoredEndOffset = 0,
 ): ProducedBatch | null {
   for (const header of headers) {
     if (header.producerId < 0) continue
@@ -21,7 +22,7 @@ export function checkProducedBatches(
     }
     const duplicate = producers.findDuplicate(header)
     if (duplicate !== null) return duplicate
-    producers.checkDataBatch(header)
+    producers.checkDataBatch(header, restoredEndOffset)
   }
   return null
 }

@@ -91,14 +91,17 @@ export class ProducerStates {
   /**
    * Rejects a batch that has a stale epoch or does not have the producer's next sequence number. Call it after
    * `findDuplicate` has returned null. An unknown producer is allowed to begin with any sequence number, because its
-   * earlier records might have been deleted. Source: Kafka's ProducerAppendInfo.
+   * earlier records might have been deleted. Source: Kafka's ProducerAppendInfo. So is a producer whose last batch
+   * is below `restoredEndOffset`, because the restore has discarded what it wrote after the snapshot.
    * @throws KafkaError INVALID_PRODUCER_EPOCH, OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_TXN_STATE.
    */
-  checkDataBatch(header: BatchHeader): void {
+  checkDataBatch(header: BatchHeader, restoredEndOffset = 0): void {
     const entry = this.#entries.get(header.producerId)
     if (header.producerEpoch < (entry?.epoch ?? -1))
       throw staleEpochError(header, entry ?? createEntry(header.producerId))
-    if (header.baseSequence >= 0) this.#checkSequence(header, entry) // only coordinators write batches without a sequence number
+    const isRestored = (entry?.batches.at(-1)?.lastOffset ?? restoredEndOffset) < restoredEndOffset
+    // Only coordinators write batches without a sequence number.
+    if (header.baseSequence >= 0) this.#checkSequence(header, isRestored ? undefined : entry)
     if (entry !== undefined && entry.currentTransactionFirstOffset >= 0 && !header.isTransactional) {
       throw new KafkaError(
         'INVALID_TXN_STATE',

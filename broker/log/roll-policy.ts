@@ -1,6 +1,7 @@
 import { type Int64, maxInt64, subtractInt64 } from '../base/int64.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
+import { agingStartMs, type RestoredRecords } from './restored-records.ts'
 import type { Segment } from './segment.ts'
 
 /** The state of the active segment and the next append. */
@@ -10,6 +11,7 @@ export interface RollInput {
   readonly sizeBytes: number
   readonly headers: readonly BatchHeader[]
   readonly config: LogConfig
+  readonly restored: RestoredRecords | undefined
   readonly nowMs: number
   /** Name of the partition directory. Used to compute the roll jitter. */
   readonly logName: string
@@ -31,7 +33,11 @@ export function mustRoll(input: RollInput): boolean {
   if (activeSegment.isIndexFull(config.segmentIndexBytes)) return true
   let largestTimestampMs: Int64 = -1
   for (const header of headers) largestTimestampMs = maxInt64(largestTimestampMs, header.maxTimestampMs)
-  const firstTimestampMs = activeSegment.firstTimestampMs() ?? -1
+  const firstTimestampMs = agingStartMs(
+    input.restored,
+    activeSegment.baseOffset,
+    activeSegment.firstTimestampMs() ?? -1,
+  )
   const ageMs =
     largestTimestampMs >= 0 && firstTimestampMs >= 0
       ? subtractInt64(largestTimestampMs, firstTimestampMs)

@@ -8,7 +8,7 @@ import type { CleanedSegment } from './cleaned-segment.ts'
 import type { FileHandles } from './file-handles.ts'
 import { FileRemover } from './file-remover.ts'
 import { syncSegments, syncTopicId } from './flush-coalescer.ts'
-import type { LogRuntime, ReadOptions, ReadResult, TimestampedOffset } from './log-types.ts'
+import type { LogRuntime, OwningLog, ReadOptions, ReadResult, TimestampedOffset } from './log-types.ts'
 import { countExpiredSegments, type RetentionInput } from './retention.ts'
 import { mustRoll } from './roll-policy.ts'
 import { MAX_RELATIVE_OFFSET, Segment } from './segment.ts'
@@ -109,12 +109,17 @@ export class SegmentStore {
   }
 
   /** Returns true if the active segment must be rolled before `bytes` are appended. */
-  mustRoll(bytes: Buffer, headers: readonly BatchHeader[], config: LogConfig): boolean {
+  mustRoll(
+    bytes: Buffer,
+    headers: readonly BatchHeader[],
+    { config, restored }: Pick<OwningLog, 'config' | 'restored'>,
+  ): boolean {
     return mustRoll({
       activeSegment: this.#segmentList.activeSegment,
       sizeBytes: bytes.length,
       headers,
       config,
+      restored,
       nowMs: this.#options.runtime.clock.nowMs(),
       logName: this.#options.logName,
     })

@@ -2,9 +2,11 @@
  * The metadata image: the state of the cluster at one offset of the metadata log. Each controller and each
  * broker has its own metadata image. Images at the same offset are equal, because only `replay` changes them.
  */
+
 import type { Uuid } from '../wire/reader.ts'
 import type { BrokerImage } from './brokers.ts'
 import { ConfigsImage } from './configs.ts'
+import { RestoreImage } from './restore.ts'
 import { SecurityImage } from './security.ts'
 import { type TopicImage, TopicsImage } from './topics.ts'
 
@@ -18,6 +20,7 @@ export class ClusterImage {
   readonly features = new Map<string, number>()
   /** The next producer id that the controller allocates to a broker. */
   nextProducerId = 0
+  restore = RestoreImage.NONE
   /** Offset of the last replayed record, or -1 if no record was replayed. */
   lastOffset = -1
   /** Quorum epoch of the last replayed record. */
@@ -36,6 +39,7 @@ export class ClusterImage {
     this.features.clear()
     for (const [name, level] of newImage.features) this.features.set(name, level)
     this.nextProducerId = newImage.nextProducerId
+    this.restore = newImage.restore
   }
 
   /** Brokers that are not fenced, sorted by id. */

@@ -2,9 +2,11 @@
  * Converts an image to the records of a snapshot. Replaying these records into an empty image recreates the original
  * image.
  */
+
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { BrokerImage } from './brokers.ts'
 import type { ClusterImage } from './cluster-image.ts'
+import { RestoreImage } from './restore.ts'
 import { securityImageToRecords } from './security.ts'
 import type { PartitionImage, TopicImage } from './topics.ts'
 
@@ -16,6 +18,8 @@ export function imageToRecords(image: ClusterImage): MetadataRecord[] {
   for (const [name, featureLevel] of image.features) {
     records.push({ type: 'FeatureLevelRecord', name, featureLevel })
   }
+  // Before the topics and the producer ids, which already contain its effects.
+  if (image.restore !== RestoreImage.NONE) records.push({ type: 'RestoreRecord', ...image.restore.record })
   for (const broker of image.brokers.values()) records.push(brokerToRecord(broker))
   for (const topic of image.topics.all()) {
     records.push({ type: 'TopicRecord', name: topic.name, topicId: topic.topicId })

@@ -3,12 +3,14 @@
  * code at startup and after each commit. A record that is inconsistent with the image fails an assertion, because it
  * indicates a corrupt log or a bug.
  */
+
 import { assert } from '../base/assert.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { Uuid } from '../wire/reader.ts'
 import { UNASSIGNED_DIRECTORY } from './brokers.ts'
 import type { ClusterImage, ImageChanges } from './cluster-image.ts'
 import { CONFIG_RESOURCE } from './configs.ts'
+import { RestoreImage } from './restore.ts'
 import { directoryOf, NO_LEADER, type PartitionImage, type TopicImage } from './topics.ts'
 
 /** Sentinel in `PartitionChangeRecord.leader`: the leader is unchanged. */
@@ -55,6 +57,8 @@ export function replay(image: ClusterImage, record: MetadataRecord, changes: Ima
       assert(record.nextProducerId >= image.nextProducerId, 'the next producer id must not decrease')
       image.nextProducerId = record.nextProducerId
       return
+    case 'RestoreRecord':
+      return applyRestore(image, record, changes)
     case 'FeatureLevelRecord':
       image.features.set(record.name, record.featureLevel)
       return
@@ -72,6 +76,26 @@ export function replay(image: ClusterImage, record: MetadataRecord, changes: Ima
       return image.security.replay(record)
     default:
       return // a NoOpRecord does not change the image
+  }
+}
+
+function applyRestore(
+  image: ClusterImage,
+  { type: _type, ...record }: RecordOf<'RestoreRecord'>,
+  changes: ImageChanges,
+): void {
+  assert(record.restoreCount > image.restore.record.restoreCount, 'the restore count must increase')
+  image.restore = new RestoreImage(record)
+  image.nextProducerId = Math.max(image.nextProducerId, record.firstProducerId)
+  for (const topic of image.topics.all()) {
+    const partitions = topic.partitions.map((partition) => ({
+      ...partition,
+      leaderEpoch: record.firstLeaderEpoch + 1, // only a partition that was just created has the first epoch
+      partitionEpoch: partition.partitionEpoch + 1,
+    }))
+    image.topics.put({ ...topic, partitions })
+    changes.topics.add(topic.topicId)
+    changes.configResources.push({ type: CONFIG_RESOURCE.TOPIC, name: topic.name })
   }
 }
 

@@ -105,9 +105,13 @@ export class TopicsImage {
  * Returns true if the controller may elect the replica of a restarted broker before it has caught up. A restart changes
  * the leader epoch, which tells the last member of an ISR from the only replica of a partition that was just created.
  */
-export function isLastResortReplica(partition: PartitionImage, brokerId: number): boolean {
+export function isLastResortReplica(
+  partition: PartitionImage,
+  brokerId: number,
+  firstLeaderEpoch: number,
+): boolean {
   const { inSyncReplicas, leaderEpoch } = partition
-  const lastInSync = leaderEpoch > 0 && inSyncReplicas.length === 1 ? inSyncReplicas : []
+  const lastInSync = leaderEpoch > firstLeaderEpoch && inSyncReplicas.length === 1 ? inSyncReplicas : []
   return [lastInSync, partition.eligibleLeaderReplicas, partition.lastKnownLeaders].some((ids) =>
     ids.includes(brokerId),
   )

@@ -209,9 +209,14 @@ export class BrokerComponents {
       image: this.metadataFollower.image,
       topicSettings: (topic) => {
         const settings = this.configs.topic(topic)
-        if (!isInternalTopic(topic)) return settings
         // Coordinators load their partitions from the local disk.
-        return { ...settings, logConfig: { ...settings.logConfig, isRemoteStorageEnabled: false } }
+        if (isInternalTopic(topic))
+          return { ...settings, logConfig: { ...settings.logConfig, isRemoteStorageEnabled: false } }
+        const { image } = this.metadataFollower
+        const restore = image.restore.logSettingsOf(image.topics.get(topic)?.topicId ?? '')
+        return restore === undefined
+          ? settings
+          : { ...settings, logConfig: { ...settings.logConfig, restore } }
       },
       settings: () => this.configs.broker,
       brokerEpoch: () => this.#owner.brokerEpoch() ?? -1,
@@ -297,6 +302,7 @@ export class BrokerComponents {
       onTimeout: (transactionalId) =>
         this.#options.observer?.reporter.observe({ type: 'transactionTimeout', transactionalId }),
       nextProducerId: () => this.#producerIdManager.next(),
+      restore: () => image.restore.record,
       transactionVersion: () => featureLevel(image, 'transaction.version'),
       onFatal,
     })

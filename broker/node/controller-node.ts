@@ -93,6 +93,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
     settings: {
       nodeId: options.nodeId,
       clusterId: options.clusterId,
+      restoreCount: options.restoreCount,
       brokerSessionTimeoutMs: configs.brokerSessionTimeoutMs,
       leaderBalanceIntervalMs: configs.isAutoLeaderRebalanceEnabled
         ? configs.leaderImbalanceCheckIntervalMs

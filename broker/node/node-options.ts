@@ -44,6 +44,8 @@ export interface NodeOptions {
   readonly observer?: BrokerObserver
   readonly nodeId: number
   readonly clusterId: string
+  /** How often the data of the cluster has been replaced. Default: 0. */
+  readonly restoreCount?: number | undefined
   readonly host: string
   /** 0 selects a free port. */
   readonly port: number

@@ -88,6 +88,6 @@ function applyRetention(log: PartitionLog, clock: Clock): string | null {
   if (!log.config.cleanupPolicy.isDelete) return 'Its cleanup.policy does not contain delete.'
   if (log.config.keepsRecords) return 'Retention does not delete records from the topics of an exact copy.'
   log.roll()
-  log.applyRetention(clock.nowMs())
+  log.applyRetention(clock.nowMs(), { isRequested: true })
   return null
 }

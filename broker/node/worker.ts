@@ -135,6 +135,7 @@ async function start(message: StartMessage): Promise<void> {
       {
         nodeId: message.nodeId,
         clusterId: message.clusterId,
+        restoreCount: message.restoreCount,
         host: message.host,
         port: message.port,
         controllers: message.controllers,

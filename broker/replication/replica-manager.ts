@@ -433,7 +433,11 @@ export class ReplicaManager {
     if (existingReplica !== undefined) this.#deleteReplica(existingReplica)
     this.#offlineReplicas.delete(topic.name, image.partition)
     const settings = this.#topicSettings(topic.name)
-    const isLastResort = isLastResortReplica(image, this.brokerId)
+    const isLastResort = isLastResortReplica(
+      image,
+      this.brokerId,
+      this.#image.restore.record.firstLeaderEpoch,
+    )
     let partition: Partition
     try {
       const log = this.#logs.open({

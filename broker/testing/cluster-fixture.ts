@@ -78,6 +78,11 @@ export class ClusterFixture {
    * exit.
    */
   readonly nodesWithoutStorage = new Set<number>()
+  /** How far the wall clock of the nodes is ahead. Their timers are not affected. */
+  clockShiftMs = 0
+  #restoreCount = 0
+  /** Part of the seeds, because a broker needs another incarnation id after a restart. */
+  #clusterRestartCount = 0
   readonly #nodes = new Map<number, RunningNode>()
   readonly #networkViews = new Map<number, NetworkView>()
   readonly #connections: ClientConnection[] = []
@@ -91,16 +96,38 @@ export class ClusterFixture {
   /** Starts a cluster. Resolves when all brokers are ready to serve requests. */
   static async start(options: ClusterFixtureOptions = {}): Promise<ClusterFixture> {
     const fixture = new ClusterFixture(options)
-    for (const nodeId of fixture.#controllerIds) {
-      fixture.#nodes.set(nodeId, await startControllerNode(...fixture.#prepareNodeStart(nodeId)))
+    await fixture.#startNodes(Array.from({ length: options.brokers ?? 1 }, (_, index) => index + 1))
+    return fixture
+  }
+
+  async #startNodes(brokerIds: readonly number[]): Promise<void> {
+    for (const nodeId of this.#controllerIds) {
+      this.#nodes.set(nodeId, await startControllerNode(...this.#prepareNodeStart(nodeId)))
     }
-    const brokerIds = Array.from({ length: options.brokers ?? 1 }, (_, index) => index + 1)
     await Promise.all(
       brokerIds.map(async (brokerId) => {
-        fixture.#nodes.set(brokerId, await startBrokerNode(...fixture.#prepareNodeStart(brokerId)))
+        this.#nodes.set(brokerId, await startBrokerNode(...this.#prepareNodeStart(brokerId)))
       }),
     ) // at most 9 brokers
-    return fixture
+  }
+
+  /** Restarts the cluster, and returns a copy of the disks from the time in between. */
+  async saveSnapshot(): Promise<ReadonlyMap<number, MemoryDisk>> {
+    await this.stop()
+    const snapshot = new Map([...this.disks].map(([nodeId, disk]) => [nodeId, disk.clone()]))
+    this.#clusterRestartCount += 1
+    await this.#startNodes(this.brokerIds)
+    return snapshot
+  }
+
+  /** Restarts the cluster with a copy of these disks. An empty map deletes the data. */
+  async restoreSnapshot(snapshot: ReadonlyMap<number, MemoryDisk>): Promise<void> {
+    await this.stop()
+    this.disks.clear()
+    for (const [nodeId, disk] of snapshot) this.disks.set(nodeId, disk.clone())
+    this.#restoreCount += 1
+    this.#clusterRestartCount += 1
+    await this.#startNodes(this.brokerIds)
   }
 
   private constructor(options: ClusterFixtureOptions) {
@@ -394,8 +421,8 @@ export class ClusterFixture {
     const view = this.network.createView()
     this.#networkViews.set(nodeId, view)
     const runtime: Runtime = {
-      clock: systemClock,
-      random: new SeededRandom(nodeId),
+      clock: { ...systemClock, nowMs: () => systemClock.nowMs() + this.clockShiftMs },
+      random: new SeededRandom(nodeId + 1_000 * this.#clusterRestartCount),
       network: view,
       disk,
       objectStore: this.objectStore,
@@ -409,6 +436,7 @@ export class ClusterFixture {
     const options = {
       nodeId,
       clusterId: CLUSTER_ID,
+      restoreCount: this.#restoreCount,
       host: HOST,
       port: nodeId >= FIRST_CONTROLLER_ID ? CONTROLLER_BASE_PORT + nodeId : 0,
       controllers: this.#controllerIds.map((id) => ({

@@ -15,7 +15,13 @@ import { ShardManager } from '../coordinator/shard-manager.ts'
 import type { Partition } from '../replication/partition.ts'
 import type { LeadershipListener } from '../replication/replica-manager.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { decideEndTxn, decideNextIdentity, requireKnownProducerId, requireProducer } from './decisions.ts'
+import {
+  decideEndTxn,
+  decideNextIdentity,
+  NEW_IDENTITY,
+  requireKnownProducerId,
+  requireProducer,
+} from './decisions.ts'
 import type { TransactionMarkerSender } from './markers.ts'
 import { TransactionShard } from './shard.ts'
 import {
@@ -83,6 +89,8 @@ export interface TransactionCoordinatorOptions {
    * of the transaction log records.
    */
   readonly transactionVersion: () => number
+  /** Returns the latest restore of a snapshot. Both values are 0 if there has been none. */
+  readonly restore: () => { readonly restoredAtMs: number; readonly firstProducerId: number }
   /** Called with an unexpected error. */
   readonly onFatal: (error: unknown) => void
 }
@@ -154,12 +162,13 @@ export class TransactionCoordinator implements LeadershipListener {
     if (currentTransaction === undefined) return this.#createTransaction(shard, transactionalId, timeoutMs)
     if (shard.hasPendingChange(transactionalId) || isEnding(currentTransaction))
       throw new KafkaError('CONCURRENT_TRANSACTIONS')
-    requireKnownProducerId(currentTransaction, expectedProducer)
+    const isRestored = this.#isFromBeforeRestore(currentTransaction)
+    if (!isRestored) requireKnownProducerId(currentTransaction, expectedProducer)
     if (currentTransaction.state === 'Ongoing') {
       this.#abortAndFence(shard, currentTransaction)
       throw new KafkaError('CONCURRENT_TRANSACTIONS')
     }
-    const nextIdentity = decideNextIdentity(currentTransaction, expectedProducer)
+    const nextIdentity = isRestored ? NEW_IDENTITY : decideNextIdentity(currentTransaction, expectedProducer)
     const needsNewProducerId = nextIdentity.producerId === null
     const producerId = nextIdentity.producerId ?? (await this.#options.nextProducerId())
     const { producerEpoch } = nextIdentity
@@ -236,7 +245,8 @@ export class TransactionCoordinator implements LeadershipListener {
   ): Promise<ProducerIdentity> {
     const shard = this.#requireShard(transactionalId)
     const currentTransaction = shard.find(transactionalId)
-    if (currentTransaction === undefined) throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
+    if (currentTransaction === undefined || this.#isFromBeforeRestore(producer))
+      throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
     const bumpsEpoch = endRequest.clientTransactionVersion >= TRANSACTION_V2
     const hasPendingChange = shard.hasPendingChange(transactionalId)
     if (
@@ -290,6 +300,11 @@ export class TransactionCoordinator implements LeadershipListener {
     return this.#options.runtime.clock.nowMs()
   }
 
+  /** Such a producer must get a new id, because the restore may have discarded a part of its open transaction. */
+  #isFromBeforeRestore({ producerId }: ProducerIdentity): boolean {
+    return producerId < this.#options.restore().firstProducerId
+  }
+
   #requireShard(transactionalId: string): TransactionShard {
     if (transactionalId === '' || transactionalId.length > MAX_TRANSACTIONAL_ID_LENGTH) {
       throw new KafkaError('INVALID_REQUEST', 'The transactional id is empty or too long')
@@ -305,7 +320,8 @@ export class TransactionCoordinator implements LeadershipListener {
   ): Transaction {
     shard.log.requireActive()
     const transaction = shard.find(transactionalId)
-    if (transaction === undefined) throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
+    if (transaction === undefined || this.#isFromBeforeRestore(producer))
+      throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
     // Check this first: the client may already be using the next producer id, which is valid only after the markers are
     // written.
     if (isEnding(transaction)) throw new KafkaError('CONCURRENT_TRANSACTIONS')
@@ -431,11 +447,12 @@ export class TransactionCoordinator implements LeadershipListener {
     })
   }
 
-  /** Completes the transactions that a previous coordinator has prepared. */
+  /** Completes the transactions that a previous coordinator has prepared, and aborts those that were open in a snapshot. */
   #completePreparedTransactions(shard: TransactionShard): void {
     for (const transaction of Array.from(shard.all())) {
-      if (!isEnding(transaction)) continue
-      this.#writeMarkersAndComplete(shard, transaction)
+      if (isEnding(transaction)) this.#writeMarkersAndComplete(shard, transaction)
+      else if (transaction.state === 'Ongoing' && this.#isFromBeforeRestore(transaction))
+        this.#abortAndFence(shard, transaction)
     }
   }
 
@@ -443,7 +460,12 @@ export class TransactionCoordinator implements LeadershipListener {
     const nowMs = this.#nowMs
     for (const { shard, transaction } of this.#transactionsWithoutPendingChange()) {
       const { state, startedAtMs, timeoutMs, transactionalId } = transaction
-      if (state !== 'Ongoing' || nowMs - startedAtMs < timeoutMs) continue
+      if (state !== 'Ongoing') continue
+      if (this.#isFromBeforeRestore(transaction)) {
+        this.#abortAndFence(shard, transaction) // too few replicas were in sync when the shard was loaded
+        continue
+      }
+      if (nowMs - startedAtMs < timeoutMs) continue
       if (nowMs - startedAtMs - (this.#options.runtime.clock.stalledMsSince?.(startedAtMs) ?? 0) < timeoutMs)
         continue
       this.#options.logger.info('transaction timed out', { transactionalId })
@@ -455,9 +477,10 @@ export class TransactionCoordinator implements LeadershipListener {
   #removeExpiredTransactionalIds(): void {
     const nowMs = this.#nowMs
     const { expirationMs } = this.#options.settings()
+    const { restoredAtMs } = this.#options.restore()
     for (const { shard, transaction } of this.#transactionsWithoutPendingChange()) {
       const { state, updatedAtMs, transactionalId } = transaction
-      if (state === 'Ongoing' || nowMs - updatedAtMs < expirationMs) continue
+      if (state === 'Ongoing' || nowMs - Math.max(updatedAtMs, restoredAtMs) < expirationMs) continue
       shard
         .store(transactionalId, { before: transaction, after: null })
         .catch((error: unknown) => this.#handleBackgroundError(error, transactionalId))

@@ -23,6 +23,9 @@ export interface NextIdentity {
   readonly lastProducerEpoch: number
 }
 
+/** The identity for a transactional id that starts over with a new producer id. */
+export const NEW_IDENTITY: NextIdentity = { producerId: null, producerEpoch: 0, lastProducerEpoch: NO_VALUE }
+
 /**
  * Decides how to handle an EndTxn request. Returns `'end'` if the coordinator must end the transaction. Returns
  * `'ended'` if the request is a retry and the transaction has already completed.

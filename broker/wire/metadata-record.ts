@@ -15,6 +15,7 @@ import { removeAccessControlEntryRecord } from './generated/remove-access-contro
 import { removeDelegationTokenRecord } from './generated/remove-delegation-token-record.ts'
 import { removeTopicRecord } from './generated/remove-topic-record.ts'
 import { removeUserScramCredentialRecord } from './generated/remove-user-scram-credential-record.ts'
+import { restoreRecord } from './generated/restore-record.ts'
 import { topicRecord } from './generated/topic-record.ts'
 import { unfenceBrokerRecord } from './generated/unfence-broker-record.ts'
 import { unregisterBrokerRecord } from './generated/unregister-broker-record.ts'
@@ -69,6 +70,7 @@ const codecs = {
   RemoveUserScramCredentialRecord: removeUserScramCredentialRecord,
   UserScramCredentialRecord: userScramCredentialRecord,
   NoOpRecord: noOpRecord,
+  RestoreRecord: restoreRecord,
 }
 
 const codecByTypeId: ReadonlyMap<number | null, RecordCodec<unknown, unknown>> = new Map(

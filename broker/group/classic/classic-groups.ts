@@ -176,6 +176,22 @@ export class ClassicGroups implements GroupsOfType {
     return null
   }
 
+  removeMembers(groupId: string): void {
+    const group = this.#requireGroup(groupId)
+    const value = {
+      ...group.toStored(new Map()),
+      generation: group.generation + 1,
+      protocol: null,
+      leader: null,
+      currentStateTimestamp: this.#nowMs,
+      members: [],
+    }
+    this.#groupsContext.runInBackground(this.#groupsContext.write([{ type: 'group', group: groupId, value }]))
+    if (this.#state.groups.get(groupId) !== value) return
+    closeGroup(group, 'UNKNOWN_MEMBER_ID')
+    this.#groupsInMemory.set(groupId, ClassicGroup.fromStored(groupId, value, this.#nowMs))
+  }
+
   decideRemoval(groupId: string): readonly CoordinatorRecord[] {
     return [{ type: 'group', group: groupId, value: null }]
   }

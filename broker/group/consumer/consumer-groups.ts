@@ -147,6 +147,12 @@ export class ConsumerGroups extends ModernGroups<ConsumerGroup> implements Group
     return { emptySinceMs: null, isSubscribed: (topic) => group.subscriberCounts.has(topic) }
   }
 
+  removeMembers(groupId: string): void {
+    const { image, write, runInBackground } = this.context
+    const group = this.requireGroup(groupId)
+    runInBackground(write(decideFence(group, [...group.members.values()], image)))
+  }
+
   decideRemoval(groupId: string): readonly CoordinatorRecord[] {
     return groupRemovalRecords(this.requireGroup(groupId))
   }

@@ -98,6 +98,11 @@ export class ShareGroups extends ModernGroups<ShareGroup> implements GroupsOfTyp
     return null
   }
 
+  removeMembers(groupId: string): void {
+    for (const memberId of this.requireGroup(groupId).members.keys())
+      this.#fenceWithRetry({ groupId, memberId })
+  }
+
   decideRemoval(groupId: string): readonly CoordinatorRecord[] {
     return shareGroupRemovalRecords(this.requireGroup(groupId))
   }

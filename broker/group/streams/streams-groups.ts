@@ -77,6 +77,11 @@ export class StreamsGroups extends ModernGroups<StreamsGroup> implements GroupsO
     return { emptySinceMs: null, isSubscribed: (topic) => this.isSubscribedTo(groupId, topic) }
   }
 
+  removeMembers(groupId: string): void {
+    for (const memberId of this.requireGroup(groupId).members.keys())
+      this.context.runInBackground(this.context.write(decideLeave(this.requireGroup(groupId), memberId)))
+  }
+
   decideRemoval(groupId: string): readonly CoordinatorRecord[] {
     assert(this.isEmpty(groupId), 'a removed group has no members')
     return (['streamsTarget', 'streamsTopology', 'streamsGroup'] as const).map((type) => ({

@@ -8,7 +8,7 @@
 import { assert } from '../../base/assert.ts'
 import type { Disk } from '../../base/disk.ts'
 import type { Int64 } from '../../base/int64.ts'
-import type { LogConfig } from '../../base/log-config.ts'
+import { localRetentionOf } from '../../base/log-config.ts'
 import type { Logger } from '../../base/logger.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { type BatchHeader, tryReadBatchHeader } from '../../wire/record-batch.ts'
@@ -17,6 +17,7 @@ import type { OwningLog, TimestampedOffset } from '../log-types.ts'
 import { encodeProducerSnapshot } from '../producer-snapshot.ts'
 import { ProducerStates } from '../producer-state.ts'
 import { restoreProducers } from '../recovery.ts'
+import { holdRestoredRecords } from '../restored-records.ts'
 import { countExpiredSegments, type RetentionSegment } from '../retention.ts'
 import type { SegmentStore } from '../segment-store.ts'
 import { type RemoteCheckpoint, restoreLogState, writeRemoteCheckpoint } from './remote-checkpoint.ts'
@@ -177,14 +178,13 @@ export class LogTiers {
 
   /** Returns how many segments that end at or below `endOffset` exceed `local.retention.ms` or `.bytes`. */
   countLocallyExpired(nowMs: number, endOffset: number): number {
-    const { config, logStartOffset } = this.#parts.log
+    const { config, logStartOffset, restored } = this.#parts.log
     const { segmentStore } = this.#parts
     const state = {
-      config: {
-        ...config,
-        cleanupPolicy: { isDelete: true, isCompact: false },
-        ...localRetentionOf(config),
-      },
+      config: holdRestoredRecords(
+        { ...config, cleanupPolicy: { isDelete: true, isCompact: false }, ...localRetentionOf(config) },
+        { restored, limit: 'localRetentionMs', startOffset: this.localStartOffset, nowMs },
+      ),
       nowMs,
       highWatermark: Math.min(endOffset, this.#parts.log.highWatermark),
       logStartOffset,
@@ -213,7 +213,14 @@ export class LogTiers {
 
   /** Returns the log start offset, up to `maxOffset`, that `retention.ms` and `.bytes` require for both tiers. */
   retainedStartOffset(nowMs: number, maxOffset: number): number {
-    const { config, logStartOffset } = this.#parts.log
+    const { log } = this.#parts
+    const { logStartOffset, restored } = log
+    const config = holdRestoredRecords(log.config, {
+      restored,
+      limit: 'retentionMs',
+      startOffset: logStartOffset,
+      nowMs,
+    })
     const copies = this.spans().map(({ segment, baseOffset, endOffset }) => ({
       sizeBytes: (segment.sizeBytes * (endOffset - baseOffset)) / (segment.endOffset - segment.baseOffset),
       nextOffset: endOffset,
@@ -277,12 +284,5 @@ export class LogTiers {
   #matchesLog({ endOffset, lastBatchEpoch, lastBatchCrc }: RemoteSegment): boolean {
     const header = this.batchBefore(endOffset)
     return header?.partitionLeaderEpoch === lastBatchEpoch && header.crc === lastBatchCrc
-  }
-}
-
-function localRetentionOf(config: LogConfig): Pick<LogConfig, 'retentionMs' | 'retentionBytes'> {
-  return {
-    retentionMs: config.localRetentionMs === -2 ? config.retentionMs : config.localRetentionMs,
-    retentionBytes: config.localRetentionBytes === -2 ? config.retentionBytes : config.localRetentionBytes,
   }
 }

@@ -1,0 +1,124 @@
+// Generated from broker/wire/schema/records/restore-record.ts by scripts/generators/generate-protocol.ts; do not edit.
+import type { RecordCodec } from '../codec.ts'
+import { checkVersion } from '../codec-support.ts'
+import type { Reader, Uuid } from '../reader.ts'
+import type { Writer } from '../writer.ts'
+
+/** The data of the cluster was replaced with a snapshot, or deleted. Kafka does not have this record. */
+export const restoreRecord: RecordCodec<RestoreRecord, RestoreRecordInput> = {
+  recordType: 10000,
+  name: 'RestoreRecord',
+  minVersion: 0,
+  maxVersion: 0,
+  firstFlexibleVersion: 0,
+  encode(writer, message, version) {
+    checkVersion('RestoreRecord', version, { min: 0, max: 0 })
+    encodeRestoreRecord(writer, message, version)
+  },
+  decode(reader, version) {
+    checkVersion('RestoreRecord', version, { min: 0, max: 0 })
+    return decodeRestoreRecord(reader, version)
+  },
+}
+
+/** The data of the cluster was replaced with a snapshot, or deleted. Kafka does not have this record. */
+export interface RestoreRecord {
+  /** How often the data has been replaced, including this time. (v0+) */
+  readonly restoreCount: number
+  /** Time of the first start with the new data. (v0+) */
+  readonly restoredAtMs: number
+  /** A leader epoch above all those that clients have seen before. (v0+) */
+  readonly firstLeaderEpoch: number
+  /** A producer id above all those that clients have received before. (v0+) */
+  readonly firstProducerId: number
+  /** The topics in the snapshot. (v0+) */
+  readonly topics: readonly RestoreRecordTopic[]
+}
+
+/** Input of encode for RestoreRecord. */
+export interface RestoreRecordInput {
+  readonly restoreCount: number
+  readonly restoredAtMs: number
+  readonly firstLeaderEpoch: number
+  readonly firstProducerId: number
+  readonly topics: readonly RestoreRecordTopicInput[]
+}
+
+/** The topics in the snapshot. */
+export interface RestoreRecordTopic {
+  /** The topic id. (v0+) */
+  readonly topicId: Uuid
+  /** The effective retention.ms, or -1 for no limit. (v0+) */
+  readonly retentionMs: number
+  /** The effective local.retention.ms, or -1 for no limit. (v0+) */
+  readonly localRetentionMs: number
+  /** The leader epoch of each partition in the snapshot. (v0+) */
+  readonly leaderEpochs: readonly number[]
+}
+
+/** Input of encode for RestoreRecordTopic. */
+export interface RestoreRecordTopicInput {
+  readonly topicId: Uuid
+  readonly retentionMs: number
+  readonly localRetentionMs: number
+  readonly leaderEpochs: readonly number[]
+}
+
+function encodeRestoreRecordTopic(writer: Writer, message: RestoreRecordTopicInput, _version: number): void {
+  const topicId = message.topicId
+  writer.uuid(topicId)
+  const retentionMs = message.retentionMs
+  writer.clampedInt64(retentionMs)
+  const localRetentionMs = message.localRetentionMs
+  writer.clampedInt64(localRetentionMs)
+  const leaderEpochs = message.leaderEpochs
+  writer.compactArrayLength(leaderEpochs.length)
+  for (const item of leaderEpochs) writer.int32(item)
+  writer.unsignedVarint(0)
+}
+
+function decodeRestoreRecordTopic(reader: Reader, _version: number): RestoreRecordTopic {
+  const topicId = reader.uuid()
+  const retentionMs = reader.clampedInt64()
+  const localRetentionMs = reader.clampedInt64()
+  let leaderEpochs: readonly number[]
+  {
+    const count = reader.compactArrayLength(4)
+    const items: number[] = []
+    for (let index = 0; index < count; index++) items.push(reader.int32())
+    leaderEpochs = items
+  }
+  reader.skipTaggedFields()
+  return { topicId, retentionMs, localRetentionMs, leaderEpochs }
+}
+
+function encodeRestoreRecord(writer: Writer, message: RestoreRecordInput, version: number): void {
+  const restoreCount = message.restoreCount
+  writer.int32(restoreCount)
+  const restoredAtMs = message.restoredAtMs
+  writer.clampedInt64(restoredAtMs)
+  const firstLeaderEpoch = message.firstLeaderEpoch
+  writer.int32(firstLeaderEpoch)
+  const firstProducerId = message.firstProducerId
+  writer.clampedInt64(firstProducerId)
+  const topics = message.topics
+  writer.compactArrayLength(topics.length)
+  for (const item of topics) encodeRestoreRecordTopic(writer, item, version)
+  writer.unsignedVarint(0)
+}
+
+function decodeRestoreRecord(reader: Reader, version: number): RestoreRecord {
+  const restoreCount = reader.int32()
+  const restoredAtMs = reader.clampedInt64()
+  const firstLeaderEpoch = reader.int32()
+  const firstProducerId = reader.clampedInt64()
+  let topics: readonly RestoreRecordTopic[]
+  {
+    const count = reader.compactArrayLength(34)
+    const items: RestoreRecordTopic[] = []
+    for (let index = 0; index < count; index++) items.push(decodeRestoreRecordTopic(reader, version))
+    topics = items
+  }
+  reader.skipTaggedFields()
+  return { restoreCount, restoredAtMs, firstLeaderEpoch, firstProducerId, topics }
+}
