@@ -2,10 +2,12 @@
  * The control messages between the cluster supervisor and its nodes. All other communication uses the Kafka protocol
  * over TCP. The receiver validates each message. An invalid message is a bug.
  */
+
 import type { MemberTimes } from '../applications/model/member-times.ts'
 import type { ObserverCommand, ObserverReport } from '../applications/model/messages.ts'
 import type { TopicLookup } from '../applications/model/topic-lookup.ts'
 import { assert } from '../base/assert.ts'
+import type { ConsumerPositions } from '../base/consumer-positions.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { LogLevel, LogRecord } from '../base/logger.ts'
 import type { ListenerSettings, NodeSecurity } from './node-security.ts'
@@ -23,6 +25,8 @@ export interface StartMessage {
   readonly clusterId: string
   /** See `ClusterDescription.restoreCount`. */
   readonly restoreCount?: number | undefined
+  /** The consumers of the data that was replaced last. */
+  readonly discardedPositions?: ConsumerPositions | undefined
   readonly host: string
   /** The port of the node. 0 selects a free port. */
   readonly port: number

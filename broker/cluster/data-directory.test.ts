@@ -123,6 +123,21 @@ describe('the data directory', () => {
     }
   })
 
+  it('keeps the positions of the consumers of deleted data, without damaged entries or other versions', () => {
+    const dataDirectory = lockDataDirectory()
+    const commit = { groupId: 'billing', topic: 'orders', partition: 0, offset: 5 }
+    for (const version of [1, 2]) {
+      fs.mkdirSync(dataDirectory.nodeDirectory(version))
+      const positions = { version, readers: 'none', commits: [commit, null, { ...commit, offset: '5' }] }
+      fs.writeFileSync(
+        path.join(directory, `node-${version}`, 'consumer-positions.json'),
+        JSON.stringify(positions),
+      )
+    }
+    dataDirectory.clear()
+    expect(dataDirectory.discardedPositions()).toEqual({ readers: [], commits: [commit] })
+  })
+
   it('forgets that Connect was used when the data is cleared', () => {
     const dataDirectory = lockDataDirectory()
     fs.writeFileSync(path.join(directory, 'connect.json'), '{"version":1}')

@@ -3,8 +3,15 @@
  * one process can use the directory at a time. If the process that holds the lock crashes, the next process replaces
  * the stale lock.
  */
+
 import fs from 'node:fs'
 import path from 'node:path'
+import {
+  CONSUMER_POSITIONS_FILE,
+  type ConsumerPositions,
+  decodeConsumerPositions,
+  encodeConsumerPositions,
+} from '../base/consumer-positions.ts'
 import { describeError } from '../base/logger.ts'
 import { REMOTE_STORAGE_FOLDER } from '../base/object-store.ts'
 import { renameSync } from '../files/held-files.ts'
@@ -171,6 +178,19 @@ export class DataDirectory {
     replaceFileSync(path.join(this.path, APPLICATIONS_FILE), text)
   }
 
+  /** The consumers of the data that `replaceState` or `clear` has replaced last. */
+  discardedPositions(): ConsumerPositions {
+    return decodeConsumerPositions(this.#readJsonFile(CONSUMER_POSITIONS_FILE))
+  }
+
+  /** Returns the content of a file with the positions that the brokers have stored when they stopped. */
+  #collectPositions(): string {
+    const files = this.nodeIds().map((id) =>
+      this.#readJsonFile(path.join(`node-${id}`, CONSUMER_POSITIONS_FILE)),
+    )
+    return encodeConsumerPositions(files.map(decodeConsumerPositions))
+  }
+
   /**
    * Reads a stored JSON object. If the file is missing or corrupt, returns an empty object, so that the
    * defaults apply.
@@ -251,7 +271,9 @@ export class DataDirectory {
 
   /** Deletes the data of all nodes and keeps the lock. */
   clear(): void {
+    const positions = this.#collectPositions()
     this.#deleteData()
+    replaceFileSync(path.join(this.path, CONSUMER_POSITIONS_FILE), positions)
     const description = { ...this.#description, restoreCount: nextRestoreCount(this.#description) }
     replaceFileSync(path.join(this.path, DESCRIPTION_FILE), `${JSON.stringify(description, null, 2)}\n`)
     this.#description = description
@@ -281,6 +303,7 @@ export class DataDirectory {
       const restoreCount = nextRestoreCount(description, this.#description)
       const text = JSON.stringify({ ...description, restoreId, restoreCount }, null, 2)
       fs.writeFileSync(path.join(copying, DESCRIPTION_FILE), text, { flush: true })
+      fs.writeFileSync(path.join(copying, CONSUMER_POSITIONS_FILE), this.#collectPositions(), { flush: true })
       renameSync(copying, path.join(this.path, RESTORE_FOLDERS.complete))
     } finally {
       await fs.promises.rm(copying, { recursive: true, force: true })
@@ -354,6 +377,7 @@ function isDataFile(name: string): boolean {
     NODE_DIRECTORY_PATTERN.test(name) ||
     ADDITIONAL_LOG_DIRECTORY_PATTERN.test(name) ||
     name === REMOTE_STORAGE_FOLDER ||
+    name === CONSUMER_POSITIONS_FILE ||
     SERVICE_FILES.includes(name)
   )
 }

@@ -25,6 +25,7 @@ export function createStartMessage(
     role: node.role,
     clusterId: directory.description.clusterId,
     restoreCount: directory.description.restoreCount,
+    discardedPositions: node.isController ? directory.discardedPositions() : undefined,
     host: options.host,
     port: node.port > 0 ? node.port : defaultPort,
     metricsPort: node.metricsPort,

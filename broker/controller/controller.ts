@@ -8,6 +8,7 @@
 import pLimit from 'p-limit'
 import { assert } from '../base/assert.ts'
 import type { CancelTimer } from '../base/clock.ts'
+import type { ConsumerPositions } from '../base/consumer-positions.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -49,6 +50,8 @@ export interface ControllerSettings {
   readonly clusterId: string
   /** How often the data of the cluster has been replaced. Default: 0. */
   readonly restoreCount?: number | undefined
+  /** The consumers of the data that was replaced last. */
+  readonly discardedPositions?: ConsumerPositions | undefined
   /** broker.session.timeout.ms */
   readonly brokerSessionTimeoutMs: number
   /**
@@ -140,7 +143,7 @@ export class Controller implements QuorumListener {
       this.sessions.start(broker.brokerId, broker.brokerEpoch)
     }
     const { clock } = this.#runtime
-    const { leaderBalanceIntervalMs, restoreCount = 0, staticConfigs } = this.settings
+    const { leaderBalanceIntervalMs, restoreCount = 0 } = this.settings
     this.#watchSessions()
     this.#cancelTimerFunctions.push(clock.every(TOKEN_CHECK_INTERVAL_MS, () => this.#removeExpiredTokens()))
     if (leaderBalanceIntervalMs !== null) {
@@ -151,7 +154,7 @@ export class Controller implements QuorumListener {
         records: [
           ...initialFeatureRecords(image, this.settings.release),
           // This is the first command, so every broker replays the restore before its own registration.
-          ...restoreRecords(image, { restoreCount, nowMs: clock.nowMs(), staticConfigs }),
+          ...restoreRecords(image, { ...this.settings, restoreCount, nowMs: clock.nowMs() }),
           ...[
             ...(image.features.size === 0 ? this.settings.bootstrapCredentials : []),
             ...this.settings.initialCredentials.filter((credential) =>

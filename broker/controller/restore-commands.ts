@@ -1,5 +1,6 @@
 /** Records that the data of the cluster was replaced. See `docs/internals/snapshots.md`. */
 
+import type { ConsumerPositions } from '../base/consumer-positions.ts'
 import { localRetentionOf } from '../base/log-config.ts'
 import type { ConfigValues } from '../config/resolve.ts'
 import { topicSettingsFrom } from '../config/topic-settings.ts'
@@ -18,7 +19,12 @@ const PRODUCER_IDS_PER_RESTORE = 1_000_000_000
 /** Returns the record of a restore that the metadata does not contain yet, or an empty list. */
 export function restoreRecords(
   image: ClusterImage,
-  start: { readonly restoreCount: number; readonly nowMs: number; readonly staticConfigs: ConfigValues },
+  start: {
+    readonly restoreCount: number
+    readonly nowMs: number
+    readonly staticConfigs: ConfigValues
+    readonly discardedPositions?: ConsumerPositions | undefined
+  },
 ): MetadataRecord[] {
   const { restoreCount, nowMs, staticConfigs } = start
   if (restoreCount <= image.restore.record.restoreCount) return []
@@ -43,7 +49,19 @@ export function restoreRecords(
     .reduce((first, epoch) => Math.max(first, epoch + 1), restoreCount * LEADER_EPOCHS_PER_RESTORE)
   const firstProducerId = Math.max(image.nextProducerId, restoreCount * PRODUCER_IDS_PER_RESTORE)
   const restoredAtMs = Math.floor(nowMs)
-  return [{ type: 'RestoreRecord', restoreCount, restoredAtMs, firstLeaderEpoch, firstProducerId, topics }]
+  const { readers = [], commits = [] } = start.discardedPositions ?? {}
+  const ranges = { firstLeaderEpoch, firstProducerId }
+  return [
+    {
+      type: 'RestoreRecord',
+      restoreCount,
+      restoredAtMs,
+      ...ranges,
+      topics,
+      readers: [...readers],
+      commits: [...commits],
+    },
+  ]
 }
 
 /** Returns -1 if no config has a limit. */

@@ -3,6 +3,7 @@
  * offsets and the offsets of deleted topics.
  */
 
+import type { ConsumerPositions } from '../base/consumer-positions.ts'
 import type { Int64 } from '../base/int64.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -56,7 +57,7 @@ import {
 } from './offsets.ts'
 import { OFFSETS_TOPIC } from './offsets-topic.ts'
 import type { TransactionalProducer } from './records.ts'
-import { findRestoreRefusal } from './restore-refusal.ts'
+import { type CommittingClient, findRestoreRefusal } from './restore-refusal.ts'
 import { GroupShard } from './shard.ts'
 import type { ShareRequestHandler } from './share/share-requests.ts'
 import { type HeartbeatResult } from './streams/streams-requests.ts'
@@ -80,8 +81,7 @@ export interface CommitRequest extends Committer {
   readonly groupId: string
   /** How long the offsets are retained, in milliseconds. -1 means the broker's default. */
   readonly retentionTimeMs: number
-  /** The name that the client library has sent in ApiVersions. */
-  readonly softwareName?: string
+  readonly client?: CommittingClient
 }
 
 /** The group coordinator of one broker. */
@@ -146,6 +146,11 @@ export class GroupCoordinator implements LeadershipListener {
     for (const { state } of this.#shards.loadedShards())
       for (const groupId of state.offsets.groups()) count += state.offsets.offsetCountOf(groupId)
     return count
+  }
+
+  /** The committed offsets of the groups that have no members. */
+  listCommitsWithoutMembers(): ConsumerPositions['commits'] {
+    return this.#shards.loadedShards().flatMap((shard) => shard.listCommitsWithoutMembers())
   }
 
   /**
@@ -441,7 +446,8 @@ export class GroupCoordinator implements LeadershipListener {
       retentionTimeMs: request.retentionTimeMs,
       nowMs: this.#options.runtime.clock.nowMs(),
       maxMetadataBytes: this.#options.settings().offsetMetadataMaxBytes,
-      findRefusal: (offset) => findRestoreRefusal(this.#options.image, request, offset),
+      findRefusal: (offset, storedOffset) =>
+        findRestoreRefusal(this.#options.image, request, { offset, storedOffset }),
     })
   }
 

@@ -63,7 +63,7 @@ export function decideCommit(
     readonly nowMs: number
     readonly maxMetadataBytes: number
     /** Returns the error for an offset that must not be stored, or null. */
-    readonly findRefusal: (offset: OffsetToCommit) => ErrorName | null
+    readonly findRefusal: (offset: OffsetToCommit, storedOffset: StoredOffset | undefined) => ErrorName | null
   },
 ): OffsetDecision {
   const { group, nowMs, retentionTimeMs } = command
@@ -74,9 +74,10 @@ export function decideCommit(
   const outcomes = command.offsets.map((offset): ErrorName => {
     const { topic, partition, ...committed } = offset
     if (committed.metadata.length > command.maxMetadataBytes) return 'OFFSET_METADATA_TOO_LARGE'
-    const refusal = command.findRefusal(offset)
+    const storedOffset = state.offsets.get({ group, topic, partition })
+    const refusal = command.findRefusal(offset, storedOffset)
     if (refusal !== null) return refusal
-    if (state.offsets.get({ group, topic, partition }) === undefined) {
+    if (storedOffset === undefined) {
       if (offsetCount >= MAX_GROUP_OFFSETS) return 'INVALID_COMMIT_OFFSET_SIZE'
       offsetCount += 1
     }

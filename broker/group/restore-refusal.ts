@@ -1,20 +1,75 @@
+/** Recognises offsets that were read from a log that a restore has discarded. See `docs/internals/snapshots.md`. */
+import { libraryOf } from '../base/client-software.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import type { OffsetToCommit } from './offsets.ts'
+import type { StoredOffset } from './records.ts'
 
-/** The libraries that send -1 if they do not know the leader epoch of an offset. Others, such as Sarama, can send 0. */
-const EXACT_EPOCH_SOFTWARE = /^apache-kafka-java$|^confluent-kafka-|rdkafka/
+/** What the connection of a commit shows about its client. */
+export interface CommittingClient {
+  readonly clientId: string
+  readonly softwareName: string
+  readonly firstCorrelationId: number
+  readonly hasFetchedOffsets: boolean
+}
+
+interface Commit {
+  readonly groupId: string
+  readonly generationId: number
+  readonly client?: CommittingClient
+}
+
+/** Returns the error for such an offset, or null. Clients report a failed commit, and a member then joins again. */
+export function findRestoreRefusal(
+  image: ClusterImage,
+  commit: Commit,
+  {
+    offset,
+    storedOffset,
+  }: { readonly offset: OffsetToCommit; readonly storedOffset: StoredOffset | undefined },
+): ErrorName | null {
+  if (hasDiscardedEpoch(image, commit, offset))
+    return commit.generationId < 0 ? 'UNKNOWN_MEMBER_ID' : 'ILLEGAL_GENERATION'
+  if (commit.generationId >= 0 || offset.leaderEpoch >= 0) return null
+  // Once the group has committed for the partition, its consumer has found its place in the new log.
+  if (storedOffset !== undefined && storedOffset.commitTimestamp >= image.restore.record.restoredAtMs)
+    return null
+  if (offset.offset <= (storedOffset?.offset ?? 0)) return null // it cannot make the group skip a record
+  return isPositionOfOldConsumer(image, commit, offset) ? 'UNKNOWN_MEMBER_ID' : null
+}
+
+function hasDiscardedEpoch(
+  { restore, topics }: ClusterImage,
+  { client }: Commit,
+  offset: OffsetToCommit,
+): boolean {
+  const { topic, partition, leaderEpoch } = offset
+  // Some libraries send 0 instead of -1 if they do not know the epoch.
+  if (leaderEpoch === 0 && libraryOf(client?.softwareName ?? '') === null) return false
+  return restore.isDiscardedEpoch(topics.get(topic)?.topicId ?? '', partition, leaderEpoch)
+}
 
 /**
- * Returns the error for an offset that was read from a log that a restore has discarded, and null for other offsets.
- * Clients report both errors as a failed commit, and a member then joins again.
+ * True if the client was reading the partition before the restore, and the offset lies between the group's last commit
+ * and the end of the discarded log. A client that was started later has a lower correlation id, or asks for the
+ * committed offsets first.
  */
-export function findRestoreRefusal(
-  { restore, topics }: ClusterImage,
-  committer: { readonly generationId: number; readonly softwareName?: string },
-  { topic, partition, leaderEpoch }: OffsetToCommit,
-): ErrorName | null {
-  if (!restore.isDiscardedEpoch(topics.get(topic)?.topicId ?? '', partition, leaderEpoch)) return null
-  if (leaderEpoch === 0 && !EXACT_EPOCH_SOFTWARE.test(committer.softwareName ?? '')) return null
-  return committer.generationId < 0 ? 'UNKNOWN_MEMBER_ID' : 'ILLEGAL_GENERATION'
+function isPositionOfOldConsumer(
+  { restore }: ClusterImage,
+  { groupId, client }: Commit,
+  { topic, partition, offset }: OffsetToCommit,
+): boolean {
+  if (client === undefined || client.hasFetchedOffsets) return false
+  const { readers, commits } = restore.record
+  const isPartition = (entry: { topic: string; partition: number }) =>
+    entry.topic === topic && entry.partition === partition
+  const lastCommit = commits.find((each) => each.groupId === groupId && isPartition(each))
+  if (offset < (lastCommit?.offset ?? 0)) return false
+  return readers.some(
+    (reader) =>
+      isPartition(reader) &&
+      reader.clientId === client.clientId &&
+      reader.correlationId < client.firstCorrelationId &&
+      offset <= reader.endOffset,
+  )
 }

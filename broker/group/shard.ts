@@ -5,6 +5,7 @@
  */
 
 import { assert } from '../base/assert.ts'
+import type { ConsumerPositions } from '../base/consumer-positions.ts'
 import type { Int64 } from '../base/int64.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
 import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
@@ -158,6 +159,21 @@ export class GroupShard implements CoordinatorShard {
    */
   groupsContaining(groupId: string): GroupsOfType | undefined {
     return this.groupsByType.find((groups) => groups.has(groupId))
+  }
+
+  listCommitsWithoutMembers(): ConsumerPositions['commits'] {
+    return [...this.state.offsets.groups()]
+      .filter((groupId) => this.groupsContaining(groupId)?.isEmpty(groupId))
+      .flatMap((groupId) =>
+        [...this.state.offsets.offsetsOf(groupId)].flatMap(([topic, offsets]) =>
+          [...offsets].map(([partition, { offset }]) => ({
+            groupId,
+            topic,
+            partition,
+            offset: Number(offset),
+          })),
+        ),
+      )
   }
 
   /**

@@ -176,7 +176,11 @@ function addReader(
   { session, clientId, services }: RequestContext<BrokerServices>,
 ): void {
   const nowMs = services.runtime.clock.nowMs()
-  const reader = { clientId: clientId ?? '', softwareName: session.software.name }
+  const reader = {
+    clientId: clientId ?? '',
+    softwareName: session.software.name,
+    lastCorrelationId: session.lastCorrelationId,
+  }
   for (const { partition } of results) {
     if (partition === null) continue
     partition.readers ??= new PartitionReaders()

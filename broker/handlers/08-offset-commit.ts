@@ -61,7 +61,7 @@ export const offsetCommitHandler = brokerHandler({
 async function commit(
   request: OffsetCommitRequest,
   offsets: readonly OffsetToCommit[],
-  { services, session, version }: Context,
+  { services, session, clientId, version }: Context,
 ): Promise<readonly ErrorName[]> {
   if (offsets.length === 0) return []
   try {
@@ -72,7 +72,7 @@ async function commit(
         groupInstanceId: request.groupInstanceId,
         generationId: request.generationIdOrMemberEpoch,
         retentionTimeMs: request.retentionTimeMs,
-        softwareName: session.software.name,
+        client: session.describeCommitter(clientId),
         isTransactional: false,
         supportsGroupErrorCodes: version >= FIRST_VERSION_WITH_GROUP_ERRORS,
       },

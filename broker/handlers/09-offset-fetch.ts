@@ -122,6 +122,7 @@ async function fetchAuthorizedOffsets(
   { services, session }: Context,
 ): Promise<readonly FetchedTopic[]> {
   session.require('DESCRIBE', 'GROUP', groupId)
+  session.hasFetchedOffsets = true
   const isAuthorized = ({ name }: { readonly name: string }) => session.authorize('DESCRIBE', 'TOPIC', name)
   if (topics === null)
     return (await services.groups.fetchOffsets(groupId, null, options)).filter(isAuthorized)

@@ -1,4 +1,5 @@
 import { clampInt64 } from '../base/int64.ts'
+import type { CommittingClient } from '../group/restore-refusal.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
 import { type TxnOffsetCommitRequest, txnOffsetCommit } from '../wire/generated/txn-offset-commit.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
@@ -46,7 +47,7 @@ const RETRIABLE_ERRORS: ReadonlySet<ErrorName> = new Set([
 export const txnOffsetCommitHandler = brokerHandler({
   api: txnOffsetCommit,
   versions: { min: 0, max: 6 },
-  async handle(request, { services, session, version }) {
+  async handle(request, { services, session, clientId, version }) {
     const authorizationError = findAuthorizationError(request, session)
     const hasTopicIds = version >= FIRST_VERSION_WITH_TOPIC_IDS
     const errorOf = (topic: string, partitionIndex: number): ErrorName | null => {
@@ -79,7 +80,8 @@ export const txnOffsetCommitHandler = brokerHandler({
           metadata: partition.committedMetadata ?? '',
         })),
     )
-    const outcomes = offsets.length > 0 ? await commit(services, request, { offsets, version, session }) : []
+    const client = session.describeCommitter(clientId)
+    const outcomes = offsets.length > 0 ? await commit(services, request, { offsets, version, client }) : []
     let outcomeIndex = 0
     const results = topics.map(({ name, topicId, partitions }) => ({
       name,
@@ -113,7 +115,7 @@ async function commit(
   input: {
     readonly offsets: Parameters<BrokerServices['groups']['commitInTransaction']>[2]
     readonly version: number
-    readonly session: Session
+    readonly client: CommittingClient
   },
 ): Promise<readonly ErrorName[]> {
   const producer = { producerId: request.producerId, producerEpoch: request.producerEpoch }
@@ -128,7 +130,7 @@ async function commit(
         groupInstanceId: request.groupInstanceId,
         generationId: request.generationId,
         retentionTimeMs: USE_DEFAULT_RETENTION_MS,
-        softwareName: input.session.software.name,
+        client: input.client,
         isTransactional: true,
         supportsGroupErrorCodes: input.version >= FIRST_VERSION_WITH_TOPIC_IDS,
       },

@@ -2,7 +2,9 @@
  * The session of a client connection. Handlers use it to identify the client and to check its permissions.
  * Without an authorizer, everything is allowed.
  */
+
 import { toPlainIpv4 } from '../base/ip-address.ts'
+import type { CommittingClient } from '../group/restore-refusal.ts'
 import type { ServerConnection } from '../net/server-connection.ts'
 import type { AccessControl } from '../security/access-control.ts'
 import { CLUSTER_RESOURCE_NAME, type Operation, type ResourceType } from '../security/acl.ts'
@@ -58,6 +60,11 @@ export class Session {
   readonly authentication: SaslAuthentication | null
   /** The client sends its name and version in ApiVersions. */
   software: ClientSoftware = { name: 'unknown', version: 'unknown' }
+  /** The correlation ids of the first and the latest request. -1 before the first request. */
+  firstCorrelationId = -1
+  lastCorrelationId = -1
+  /** True after the first OffsetFetch request. */
+  hasFetchedOffsets = false
   /** Receives each logged decision, also without an authorizer. `access` is for example `TOPIC READ`. */
   onAccess: ((access: string, name: string, isAllowed: boolean) => void) | null = null
   readonly #connection: ServerConnection
@@ -73,6 +80,12 @@ export class Session {
       security.sasl === null ? null : new SaslAuthentication(security.sasl, connection.remoteHost)
     const name = connection.peerName === null ? null : security.mapPrincipal(connection.peerName)
     this.#nonSaslPrincipal = name === null ? ANONYMOUS : { type: 'User', name }
+  }
+
+  /** What this connection shows about a client that commits offsets. */
+  describeCommitter(clientId: string): CommittingClient {
+    const { software, firstCorrelationId, hasFetchedOffsets } = this
+    return { clientId, softwareName: software.name, firstCorrelationId, hasFetchedOffsets }
   }
 
   /** The authenticated user. */

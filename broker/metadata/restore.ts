@@ -14,6 +14,8 @@ export class RestoreImage {
     firstLeaderEpoch: 0,
     firstProducerId: 0,
     topics: [],
+    readers: [],
+    commits: [],
   })
 
   readonly record: RestoreRecord

@@ -87,7 +87,7 @@ export class BrokerComponents {
   readonly #assignments = new AssignmentTimes()
   readonly #lookups = new TopicLookups()
   readonly replicas: ReplicaManager
-  readonly #groupCoordinator: GroupCoordinator
+  readonly groups: GroupCoordinator
   readonly #transactionCoordinator: TransactionCoordinator
   readonly #transactionVerifier: TransactionVerifier
   readonly #shareGroups: ShareGroupComponents
@@ -148,7 +148,7 @@ export class BrokerComponents {
       logger.child('topics'),
     )
     this.#shareGroups = this.#createShareGroupComponents()
-    this.#groupCoordinator = this.#createGroupCoordinator()
+    this.groups = this.#createGroupCoordinator()
     this.#producerIdManager = new ProducerIdManager(this.controllerChannel, () => ({
       brokerId: options.nodeId,
       brokerEpoch: this.#owner.brokerEpoch() ?? -1,
@@ -365,7 +365,7 @@ export class BrokerComponents {
       configs: this.configs,
       replicas: this.replicas,
       logs: this.logs,
-      groups: this.#groupCoordinator,
+      groups: this.groups,
       controller: this.controllerChannel,
       fetchSessions: new FetchSessionCache(this.#runtime, this.settings.fetchSessionCacheSlots),
       transactions: this.#transactionCoordinator,

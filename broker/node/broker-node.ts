@@ -18,6 +18,7 @@ import { BrokerLifecycle } from './broker-lifecycle.ts'
 import { BROKER_STATE } from './metrics/broker-mbeans.ts'
 import { newUuid } from './new-uuid.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'
+import { storeConsumerPositions } from './store-consumer-positions.ts'
 
 /** Time limit for reading the metadata log at startup. */
 const CATCH_UP_TIMEOUT_MS = 30 * SECOND_MS
@@ -121,6 +122,12 @@ class BrokerNode implements RunningNode {
 
   async stop({ isControllerUp } = { isControllerUp: true }): Promise<void> {
     this.#state = BROKER_STATE.pendingControlledShutdown
+    const { disk } = this.#runtime
+    storeConsumerPositions(this.#components, {
+      disk,
+      directory: this.#options.dataDirectory,
+      logger: this.#logger,
+    })
     if (!isControllerUp) this.#lifecycle?.stopWithoutControlledShutdown('the controller is down')
     else if (!this.#components.settings.isControlledShutdownEnabled)
       this.#lifecycle?.stopWithoutControlledShutdown('controlled.shutdown.enable is false')

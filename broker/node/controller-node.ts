@@ -94,6 +94,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
       nodeId: options.nodeId,
       clusterId: options.clusterId,
       restoreCount: options.restoreCount,
+      discardedPositions: options.discardedPositions,
       brokerSessionTimeoutMs: configs.brokerSessionTimeoutMs,
       leaderBalanceIntervalMs: configs.isAutoLeaderRebalanceEnabled
         ? configs.leaderImbalanceCheckIntervalMs

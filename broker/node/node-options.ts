@@ -2,6 +2,7 @@
 
 import type { BrokerObserver } from '../applications/observer/broker-observer.ts'
 import type { BufferPool } from '../base/buffer-pool.ts'
+import type { ConsumerPositions } from '../base/consumer-positions.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import type { ListenerSettings, NodeSecurity } from '../cluster/node-security.ts'
@@ -46,6 +47,8 @@ export interface NodeOptions {
   readonly clusterId: string
   /** How often the data of the cluster has been replaced. Default: 0. */
   readonly restoreCount?: number | undefined
+  /** The consumers of the data that was replaced last. */
+  readonly discardedPositions?: ConsumerPositions | undefined
   readonly host: string
   /** 0 selects a free port. */
   readonly port: number

@@ -117,6 +117,8 @@ export class RequestLoop<Services> implements FrameProcessor {
     const reader = new Reader(frame)
     const header = decodeRequestHeader(reader)
     const session = this.#getOrCreateSession(connection)
+    if (session.firstCorrelationId === -1) session.firstCorrelationId = header.correlationId
+    session.lastCorrelationId = header.correlationId
     if (session.authentication !== null && !API_KEYS_BEFORE_AUTHENTICATION.has(header.apiKey))
       this.#requireAuthenticated(session.authentication)
     const pendingRequest = this.#createPendingRequest(header, session, frame.length)

@@ -48,7 +48,7 @@ export async function runBrokerTask(
       lookups: task.groupId === undefined ? undefined : lookups?.list(),
       sharePartitions: task.groupId === undefined ? undefined : share?.partitions.listStarted(task.groupId),
       readers: partitions.flatMap(({ topic, partition, readers }) =>
-        (readers?.list() ?? []).map(({ softwareName, ...reader }) => ({
+        (readers?.list() ?? []).map(({ softwareName, lastCorrelationId: _id, ...reader }) => ({
           ...reader,
           topic,
           partition,

@@ -136,6 +136,7 @@ async function start(message: StartMessage): Promise<void> {
         nodeId: message.nodeId,
         clusterId: message.clusterId,
         restoreCount: message.restoreCount,
+        discardedPositions: message.discardedPositions,
         host: message.host,
         port: message.port,
         controllers: message.controllers,

@@ -5,6 +5,8 @@ const MAX_READERS = 1_000
 interface Client {
   readonly clientId: string
   readonly softwareName: string
+  /** The correlation id of its latest request. */
+  lastCorrelationId: number
 }
 
 interface Reader extends Client {
@@ -20,8 +22,10 @@ export class PartitionReaders {
   /** `closed` aborts when the connection closes. */
   add(closed: AbortSignal, client: Client, nowMs: number): void {
     const reader = this.#readers.get(closed)
-    if (reader !== undefined) reader.lastFetchAtMs = nowMs
-    else if (this.list().length < MAX_READERS)
+    if (reader !== undefined) {
+      reader.lastFetchAtMs = nowMs
+      reader.lastCorrelationId = client.lastCorrelationId
+    } else if (this.list().length < MAX_READERS)
       this.#readers.set(closed, { ...client, firstFetchAtMs: nowMs, lastFetchAtMs: nowMs })
   }
 

@@ -33,6 +33,10 @@ export interface RestoreRecord {
   readonly firstProducerId: number
   /** The topics in the snapshot. (v0+) */
   readonly topics: readonly RestoreRecordTopic[]
+  /** The clients that were fetching a partition before the restore. (v0+) */
+  readonly readers: readonly RestoreRecordReader[]
+  /** The committed offsets of the groups without members before the restore. (v0+) */
+  readonly commits: readonly RestoreRecordCommit[]
 }
 
 /** Input of encode for RestoreRecord. */
@@ -42,6 +46,8 @@ export interface RestoreRecordInput {
   readonly firstLeaderEpoch: number
   readonly firstProducerId: number
   readonly topics: readonly RestoreRecordTopicInput[]
+  readonly readers: readonly RestoreRecordReaderInput[]
+  readonly commits: readonly RestoreRecordCommitInput[]
 }
 
 /** The topics in the snapshot. */
@@ -62,6 +68,94 @@ export interface RestoreRecordTopicInput {
   readonly retentionMs: number
   readonly localRetentionMs: number
   readonly leaderEpochs: readonly number[]
+}
+
+/** The clients that were fetching a partition before the restore. */
+export interface RestoreRecordReader {
+  /** The client id. (v0+) */
+  readonly clientId: string
+  /** Every later connection of this client starts with a higher correlation id. (v0+) */
+  readonly correlationId: number
+  /** The topic name. (v0+) */
+  readonly topic: string
+  /** The partition index. (v0+) */
+  readonly partition: number
+  /** The end of the discarded log. (v0+) */
+  readonly endOffset: number
+}
+
+/** Input of encode for RestoreRecordReader. */
+export interface RestoreRecordReaderInput {
+  readonly clientId: string
+  readonly correlationId: number
+  readonly topic: string
+  readonly partition: number
+  readonly endOffset: number
+}
+
+/** The committed offsets of the groups without members before the restore. */
+export interface RestoreRecordCommit {
+  /** The group id. (v0+) */
+  readonly groupId: string
+  /** The topic name. (v0+) */
+  readonly topic: string
+  /** The partition index. (v0+) */
+  readonly partition: number
+  /** The discarded committed offset. (v0+) */
+  readonly offset: number
+}
+
+/** Input of encode for RestoreRecordCommit. */
+export interface RestoreRecordCommitInput {
+  readonly groupId: string
+  readonly topic: string
+  readonly partition: number
+  readonly offset: number
+}
+
+function encodeRestoreRecordCommit(writer: Writer, message: RestoreRecordCommitInput, _version: number): void {
+  const groupId = message.groupId
+  writer.compactString(groupId)
+  const topic = message.topic
+  writer.compactString(topic)
+  const partition = message.partition
+  writer.int32(partition)
+  const offset = message.offset
+  writer.clampedInt64(offset)
+  writer.unsignedVarint(0)
+}
+
+function decodeRestoreRecordCommit(reader: Reader, _version: number): RestoreRecordCommit {
+  const groupId = reader.compactString()
+  const topic = reader.compactString()
+  const partition = reader.int32()
+  const offset = reader.clampedInt64()
+  reader.skipTaggedFields()
+  return { groupId, topic, partition, offset }
+}
+
+function encodeRestoreRecordReader(writer: Writer, message: RestoreRecordReaderInput, _version: number): void {
+  const clientId = message.clientId
+  writer.compactString(clientId)
+  const correlationId = message.correlationId
+  writer.int32(correlationId)
+  const topic = message.topic
+  writer.compactString(topic)
+  const partition = message.partition
+  writer.int32(partition)
+  const endOffset = message.endOffset
+  writer.clampedInt64(endOffset)
+  writer.unsignedVarint(0)
+}
+
+function decodeRestoreRecordReader(reader: Reader, _version: number): RestoreRecordReader {
+  const clientId = reader.compactString()
+  const correlationId = reader.int32()
+  const topic = reader.compactString()
+  const partition = reader.int32()
+  const endOffset = reader.clampedInt64()
+  reader.skipTaggedFields()
+  return { clientId, correlationId, topic, partition, endOffset }
 }
 
 function encodeRestoreRecordTopic(writer: Writer, message: RestoreRecordTopicInput, _version: number): void {
@@ -104,6 +198,12 @@ function encodeRestoreRecord(writer: Writer, message: RestoreRecordInput, versio
   const topics = message.topics
   writer.compactArrayLength(topics.length)
   for (const item of topics) encodeRestoreRecordTopic(writer, item, version)
+  const readers = message.readers
+  writer.compactArrayLength(readers.length)
+  for (const item of readers) encodeRestoreRecordReader(writer, item, version)
+  const commits = message.commits
+  writer.compactArrayLength(commits.length)
+  for (const item of commits) encodeRestoreRecordCommit(writer, item, version)
   writer.unsignedVarint(0)
 }
 
@@ -119,6 +219,20 @@ function decodeRestoreRecord(reader: Reader, version: number): RestoreRecord {
     for (let index = 0; index < count; index++) items.push(decodeRestoreRecordTopic(reader, version))
     topics = items
   }
+  let readers: readonly RestoreRecordReader[]
+  {
+    const count = reader.compactArrayLength(19)
+    const items: RestoreRecordReader[] = []
+    for (let index = 0; index < count; index++) items.push(decodeRestoreRecordReader(reader, version))
+    readers = items
+  }
+  let commits: readonly RestoreRecordCommit[]
+  {
+    const count = reader.compactArrayLength(15)
+    const items: RestoreRecordCommit[] = []
+    for (let index = 0; index < count; index++) items.push(decodeRestoreRecordCommit(reader, version))
+    commits = items
+  }
   reader.skipTaggedFields()
-  return { restoreCount, restoredAtMs, firstLeaderEpoch, firstProducerId, topics }
+  return { restoreCount, restoredAtMs, firstLeaderEpoch, firstProducerId, topics, readers, commits }
 }

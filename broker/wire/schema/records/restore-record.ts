@@ -1,4 +1,4 @@
-import { array, clampedInt64, int32, message, struct, uuid } from '../schema-dsl.ts'
+import { array, clampedInt64, int32, message, string, struct, uuid } from '../schema-dsl.ts'
 
 /** The data of the cluster was replaced with a snapshot, or deleted. Kafka does not have this record. */
 export const restoreRecord = message({
@@ -21,6 +21,30 @@ export const restoreRecord = message({
       }),
       '0+',
       'The topics in the snapshot.',
+    ),
+    readers: array(
+      struct({
+        clientId: string('0+', 'The client id.'),
+        correlationId: int32(
+          '0+',
+          'Every later connection of this client starts with a higher correlation id.',
+        ),
+        topic: string('0+', 'The topic name.'),
+        partition: int32('0+', 'The partition index.'),
+        endOffset: clampedInt64('0+', 'The end of the discarded log.'),
+      }),
+      '0+',
+      'The clients that were fetching a partition before the restore.',
+    ),
+    commits: array(
+      struct({
+        groupId: string('0+', 'The group id.'),
+        topic: string('0+', 'The topic name.'),
+        partition: int32('0+', 'The partition index.'),
+        offset: clampedInt64('0+', 'The discarded committed offset.'),
+      }),
+      '0+',
+      'The committed offsets of the groups without members before the restore.',
     ),
   },
 })

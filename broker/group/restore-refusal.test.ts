@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest'
+import { ClusterImage } from '../metadata/cluster-image.ts'
+import { RestoreImage } from '../metadata/restore.ts'
+import { ZERO_UUID } from '../wire/reader.ts'
+import { NO_EXPIRY } from './records.ts'
+import { findRestoreRefusal } from './restore-refusal.ts'
+
+const PARTITION = { topic: 'orders', partition: 0 }
+const image = new ClusterImage()
+image.restore = new RestoreImage({
+  ...RestoreImage.NONE.record,
+  restoredAtMs: 1_000,
+  firstLeaderEpoch: 10_000,
+  readers: [{ ...PARTITION, clientId: 'app', correlationId: 40, endOffset: 25 }],
+  commits: [{ ...PARTITION, groupId: 'billing', offset: 20 }],
+})
+
+/** A consumer without membership that has read 25 records, and commits without a leader epoch. The snapshot has 5. */
+const OLD_CONSUMER = {
+  clientId: 'app',
+  softwareName: 'apache-kafka-java',
+  firstCorrelationId: 41,
+  hasFetchedOffsets: false,
+  generationId: -1,
+  offset: 25,
+  leaderEpoch: -1,
+  savedOffset: 5,
+  commitTimestamp: 999,
+}
+
+it.each([
+  ['the position of an old consumer', {}, 'UNKNOWN_MEMBER_ID'],
+  ['its last commit', { offset: 20 }, 'UNKNOWN_MEMBER_ID'],
+  ['an offset that shows that it has gone back', { offset: 19 }, null],
+  ['an offset that the old log did not have', { offset: 26 }, null],
+  ['an offset that skips nothing', { savedOffset: 25 }, null],
+  ['an offset after a commit in the new log', { commitTimestamp: 1_000 }, null],
+  ['another client', { clientId: 'tool' }, null],
+  ['a new process with the same client id', { firstCorrelationId: 3 }, null],
+  ['a client that has asked for its offsets', { hasFetchedOffsets: true }, null],
+  ['a member', { generationId: 1 }, null],
+  ['a new leader epoch', { leaderEpoch: 10_000 }, null],
+  ['a member with a discarded epoch', { generationId: 1, leaderEpoch: 0 }, 'ILLEGAL_GENERATION'],
+  ['epoch 0 from another library', { softwareName: 'sarama', leaderEpoch: 0 }, null],
+])('decides on %s', (_name, difference, error) => {
+  const { generationId, offset, leaderEpoch, savedOffset, commitTimestamp, ...client } = {
+    ...OLD_CONSUMER,
+    ...difference,
+  }
+  const storedOffset = {
+    offset: savedOffset,
+    leaderEpoch: -1,
+    metadata: '',
+    commitTimestamp,
+    expireTimestamp: NO_EXPIRY,
+    topicId: ZERO_UUID,
+  }
+  const offsets = { offset: { ...PARTITION, offset, leaderEpoch, metadata: '' }, storedOffset }
+  expect(findRestoreRefusal(image, { groupId: 'billing', generationId, client }, offsets)).toBe(error)
+})
