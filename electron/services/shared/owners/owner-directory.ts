@@ -90,9 +90,11 @@ export class OwnerDirectory {
       changeCount: 0,
     }))
     const read = async (signal: AbortSignal) => {
+      // This throws for a stopped cluster, so it comes before any promise exists that nobody would wait for.
+      const client = list === 'groups' ? access.client(connectionId) : null
       const [facts, metadata] = await Promise.all([
         this.read(connectionId, signal),
-        list === 'groups' ? access.client(connectionId).metadata({ signal }) : null,
+        client?.metadata({ signal }),
       ])
       const streamsTopics = [...(metadata?.topics.keys() ?? [])].filter((name) => STREAMS_TOPIC.test(name))
       return { value: { ...facts, streamsTopics }, caveats: [] }
