@@ -331,6 +331,10 @@ export const ConnectionProfile = z.object({
    * security enabled.
    */
   securityFolder: z.string().optional(),
+  /** The folder of the project that a local cluster belongs to. */
+  projectFolder: z.string().optional(),
+  /** True while a local cluster runs, and while it is stopped only for an operation such as a snapshot. */
+  isActive: z.boolean().optional(),
   /** True if Loupe samples this remote cluster also while no page shows it. */
   keepsHistory: z.boolean().optional(),
 })

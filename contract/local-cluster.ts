@@ -12,7 +12,7 @@ import { BrokerId, ConnectionId, SizeBytes, TimestampMs } from './values.ts'
 export const MAX_LOCAL_BROKERS = 9
 
 /** Maximum number of local clusters, including `local`. */
-export const MAX_LOCAL_CLUSTERS = 9
+export const MAX_LOCAL_CLUSTERS = 100
 
 /** Maximum number of snapshots of one cluster. */
 export const MAX_CLUSTER_SNAPSHOTS = 100
@@ -38,6 +38,22 @@ export const Racks = z
 /** Maximum simulated delay between racks, in milliseconds per direction. */
 export const MAX_RACK_DELAY_MS = 1_000
 
+const Path = z.string().min(1).max(4_096)
+
+/** The files that define the cluster of a project. At each start, they give the brokers, the version, the ports and the security. */
+export const Project = z.object({
+  /** Identifies the project. A command without flags uses the cluster in this folder and below it. */
+  folder: Path,
+  kind: z.enum(['compose', 'server-properties']),
+  /** The absolute paths of the files, or of a folder with Compose files. */
+  paths: z.array(Path).min(1).readonly(),
+  /** A broker of the cluster, if the files define several clusters. */
+  service: z.string().optional(),
+  /** The brokers' services at the last start. They tell the clusters of one folder apart. */
+  brokerNames: z.array(z.string()).readonly(),
+})
+export type Project = z.infer<typeof Project>
+
 /** What a local cluster starts with. */
 export const LocalClusterSettings = z.object({
   name: Name,
@@ -51,8 +67,7 @@ export const LocalClusterSettings = z.object({
   containerBindHost: z.ipv4().nullable(),
   racks: Racks,
   remoteTier: RemoteTier,
-  /** A Compose file or its folder. At each start, it gives the brokers, the version, the ports and the security. */
-  composeFile: z.string().min(1).max(4_096).exactOptional(),
+  project: Project.exactOptional(),
 })
 export type LocalClusterSettings = z.infer<typeof LocalClusterSettings>
 
@@ -61,6 +76,7 @@ export const NewLocalCluster = LocalClusterSettings.omit({
   containerBindHost: true,
   racks: true,
   remoteTier: true,
+  project: true,
 }).partial({
   port: true,
 })
@@ -205,7 +221,7 @@ export const BrokerRemoval = z.object({
 })
 export type BrokerRemoval = z.infer<typeof BrokerRemoval>
 
-/** A running cluster of Loupe with some of its ports. The id is null if `loupe cluster` runs it. */
+/** A running cluster of Loupe with some of its ports. The id is null if `loupe cluster` runs it without a project. */
 export const PortOwner = z.object({
   connectionId: ConnectionId.nullable(),
   name: z.string(),
@@ -278,6 +294,8 @@ export const LocalClusterStatus = z.object({
   shortageAtMs: z.number().nullable(),
   /** True while the cluster runs, and while it is stopped only for an operation such as a snapshot. */
   isActive: z.boolean().optional(),
+  /** The process id of `loupe cluster`, if that command runs the cluster. */
+  terminalPid: z.int().optional(),
   /** Set after the creation or a refused start, for as long as another cluster has the ports. */
   portClash: PortClash.optional(),
   /** Set if the cluster runs on other ports than before. */
@@ -329,6 +347,11 @@ export const localCluster = {
     input: OfCluster,
     output: LocalClusterStatus,
   }),
+  checkPorts: query({
+    doc: 'Like `status`, but first finds out whether another local cluster has the ports of a stopped cluster.',
+    input: OfCluster,
+    output: LocalClusterStatus,
+  }),
   watch: stream({
     doc: 'Sends the status of all clusters, `local` first: immediately, after every change, and once a second while one runs.',
     input: z.object({}),
@@ -339,6 +362,12 @@ export const localCluster = {
     effect: 'local-setting',
     input: NewLocalCluster,
     output: LocalClusterStatus,
+  }),
+  openProject: mutation({
+    doc: 'Returns the cluster of the project with this Compose file or folder, and adds a stopped one if the project has none. The default name is that of the folder.',
+    effect: 'local-setting',
+    input: z.object({ path: Path, name: Name.optional() }),
+    output: LocalClusterStatus.extend({ isNew: z.boolean() }),
   }),
   configure: mutation({
     doc: 'Changes settings. All but the name apply at the next start. The version can only rise. Of `local`, only the broker count can change.',

@@ -13,7 +13,7 @@ import { createClientRuntime } from './client-runtime.ts'
 import { internalCredentials } from './internal-access.ts'
 import { labs } from './labs.ts'
 
-const auditors = new WeakMap<ApplicationLab, () => Promise<OpenAuditor>>()
+const auditors = new WeakMap<object, () => Promise<OpenAuditor>>()
 const registries = new WeakMap<object, HttpEndpoint>()
 
 /** Creates the lab of a cluster. Rules, runs and observations end when the cluster stops. */
@@ -68,6 +68,6 @@ export function setLabRegistry(cluster: LocalCluster, endpoint: HttpEndpoint): v
 }
 
 /** Gives a lab the audit, which needs the services of the app. Each run opens it, and closes it at its end. */
-export function setLabAuditor(lab: ApplicationLab, open: () => Promise<OpenAuditor>): void {
+export function setLabAuditor(lab: object, open: () => Promise<OpenAuditor>): void {
   auditors.set(lab, open)
 }

@@ -7,7 +7,6 @@ import { findFreePorts } from '#broker/ports/free-ports'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { startCluster } from '../../electron/library.ts'
-import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { REQUIRES_APACHE_KAFKA, startApacheBroker } from '../../electron/testing/rights/apache-listeners.ts'
 
 /** Where a node is, and how it reaches the others. The report describes the listeners in lines of their own. */
@@ -90,50 +89,4 @@ it('answers the first request for a new topic with its leader, as Redpanda does'
     expect(await producer.send({ topic: `new-${index}`, messages: [{ value: 'lamp' }] })).toMatchObject([
       { baseOffset: '0' },
     ])
-})
-
-it('keeps the data and the ports of a project only with --keep-data, and says so', {
-  timeout: 4 * WAIT_TIMEOUT_MS,
-}, async () => {
-  const [port] = await findFreePorts('127.0.0.1', 1)
-  const folder = writeProject(`  kafka:
-    image: confluentinc/cp-kafka:7.6.0
-    ports: ["${port}:${port}"]
-    volumes: ["data:/var/lib/kafka/data"]
-    environment: { KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://localhost:${port}" }`)
-  const loupe = createCommandFixture()
-  onTestFinished(loupe.remove)
-  const whileRunning = async (flags: readonly string[], act: () => Promise<unknown> = async () => {}) => {
-    const { child, output, result } = loupe.start(['cluster', '--compose', ...flags])
-    try {
-      await expect.poll(() => output.stdout, { timeout: WAIT_TIMEOUT_MS }).toContain('"bootstrap"')
-      await act()
-    } finally {
-      child.kill('SIGINT')
-      await result
-    }
-    const { schemaRegistry, brokers } = JSON.parse(output.stdout)
-    return { stderr: output.stderr, addresses: [schemaRegistry, brokers[0].port, brokers[0].metrics] }
-  }
-  const first = await whileRunning([folder, '--keep-data'], async () => {
-    await withAdmin(`localhost:${port}`, (admin) =>
-      admin.createTopics({ topics: [{ topic: 'stock' }], waitForLeaders: false }),
-    )
-    expect((await loupe.run(['cluster', '--compose', folder])).stderr).toContain(
-      `The port ${port} belongs to shop`,
-    )
-  })
-  const throwAway = await whileRunning([folder], async () =>
-    expect(await withAdmin(`localhost:${port}`, (admin) => admin.listTopics())).toEqual([]),
-  )
-  expect(throwAway.stderr).toContain('add --keep-data')
-  const second = await whileRunning([path.join(folder, 'compose.yaml'), '--keep-data'], async () => {
-    expect(await loupe.run(['topics', 'list'])).toMatchObject({
-      stdout: expect.stringContaining('stock'),
-      stderr: expect.stringContaining('Using shop'),
-    })
-    await withAdmin(`localhost:${port}`, (admin) => admin.fetchTopicOffsets('stock'))
-    expect(await loupe.run(['clients', '--check', '--connection', 'shop'])).toMatchObject({ status: 0 })
-  })
-  expect(second.addresses).toEqual(first.addresses)
 })

@@ -134,7 +134,8 @@ class Desk {
   }
 
   writeFile(name: string, port: number): string {
-    const file = path.join(this.loupe.dataDirectory, `${name}.yaml`)
+    const file = path.join(this.loupe.dataDirectory, name, 'compose.yaml')
+    fs.mkdirSync(path.dirname(file), { recursive: true })
     fs.writeFileSync(
       file,
       `services:
@@ -150,12 +151,9 @@ class Desk {
 
   async create(port: number): Promise<Cluster> {
     const name = `project-${this.clusters.length}`
-    const { connectionId, portClash } = await this.client.localCluster.create({
+    const { connectionId, portClash } = await this.client.localCluster.openProject({
       name,
-      composeFile: this.writeFile(name, port),
-      brokerCount: 1,
-      kafkaVersion: '4.0',
-      isSecured: false,
+      path: this.writeFile(name, port),
     })
     expect(portClash?.owners[0]?.name).toBe(this.ownerOf(port)?.name)
     const cluster = { name, connectionId, port, openPort: null, isWanted: false, records: [] }
@@ -201,7 +199,7 @@ class Desk {
     const [first] = this.clusters
     const expected = other === undefined ? only : first?.openPort === null ? undefined : first
     const { status, stdout, stderr } = await this.loupe.run(['topics', 'list'])
-    expect(status).toBe(expected === undefined ? 1 : 0)
+    expect(status).toBe(expected !== undefined ? 0 : other === undefined ? 1 : 2)
     expect(stdout.match(/record-\d+/g) ?? []).toEqual(expected?.records ?? [])
     if (only && !other && this.clusters.length > 1) expect(stderr).toContain(only.name)
   }

@@ -4,7 +4,7 @@ import type { AppClient } from '#contract'
 import { type Caveat } from '#contract/caveat'
 import type { ConnectionProfile } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
-import type { LocalAddress, ProjectCluster } from '../platform/local-address.ts'
+import type { LocalAddress } from '../platform/local-address.ts'
 import type { CHANGE_FLAGS, DATA_DIRECTORY_FLAGS, Flags, FlagValues, FORMAT_FLAGS } from './flags.ts'
 import type { Terminal } from './terminal/terminal.ts'
 
@@ -20,8 +20,6 @@ export interface Backend {
   readonly isApp: boolean
   /** The address of the local cluster, if the app or `loupe cluster` runs it. */
   readonly localAddress: LocalAddress | null
-  /** The running clusters of `loupe cluster --keep-data`. */
-  readonly projects: readonly ProjectCluster[]
   /** True if a saved password of this connection is in the keychain, which only the app can read. */
   needsKeychain(connectionId: string): boolean
   /** Returns a warning if a change is missing from the activity log. */
@@ -36,6 +34,8 @@ export interface Call<F extends Flags> {
 
 export interface BackendCall<F extends Flags> extends Call<F & typeof DATA_DIRECTORY_FLAGS> {
   readonly backend: Backend
+  /** True if the command changes something, also in a dry run. */
+  readonly isChange: boolean
   /** The caveats of its results are printed when the command ends. Those of `backend.client` are not. */
   readonly client: AppClient
   /** Returns the caveats of the results that `client` has received. */

@@ -6,14 +6,7 @@ import type { BackendCall, BackendUse, Call, ChangeCall, ClusterCall } from './c
 import { openBackend } from './connection/backend.ts'
 import { printLoginPrompts } from './connection/print-login-prompts.ts'
 import { addStartHint, selectConnection } from './connection/select-connection.ts'
-import {
-  CHANGE_FLAGS,
-  CONNECTION_FLAGS,
-  DATA_DIRECTORY_FLAGS,
-  type Flags,
-  type FlagValues,
-  FORMAT_FLAGS,
-} from './flags.ts'
+import { CHANGE_FLAGS, CONNECTION_FLAGS, DATA_DIRECTORY_FLAGS, type Flags, FORMAT_FLAGS } from './flags.ts'
 import { watchCaveats } from './watch-caveats.ts'
 
 interface Description {
@@ -47,9 +40,8 @@ interface Definition<F extends Flags, C> extends Description {
   isChange?(flags: Readonly<Record<string, unknown>>): boolean
   /** Returns the connection for a command whose arguments can name it. */
   readonly nameConnection?: (
-    args: readonly string[],
-    flags: FlagValues<typeof CONNECTION_FLAGS>,
-  ) => string | undefined
+    call: BackendCall<typeof CONNECTION_FLAGS>,
+  ) => string | undefined | Promise<string | undefined>
   run(call: C): Promise<number | void>
 }
 
@@ -76,7 +68,14 @@ export function backendCommand<F extends Flags>(
         void printLoginPrompts(backend.client, call.terminal)
         const { client, listCaveats } = watchCaveats(backend.client)
         const options = { signal: call.terminal.signal }
-        const exitCode = await definition.run({ ...call, backend, client, listCaveats, options })
+        const exitCode = await definition.run({
+          ...call,
+          backend,
+          client,
+          listCaveats,
+          options,
+          isChange: usualUse !== 'read',
+        })
         call.terminal.report(listCaveats())
         return exitCode
       } finally {
@@ -97,10 +96,10 @@ export function clusterCommand<F extends Flags>(
     run: async (call) => {
       // The cast is safe, because the flags of this command include `CONNECTION_FLAGS`.
       const { flags, ...rest } = call as BackendCall<typeof CONNECTION_FLAGS>
-      const name = definition.nameConnection?.(call.args, flags) ?? flags.connection
+      const name = (await definition.nameConnection?.({ ...rest, flags })) ?? flags.connection
       const connection = await selectConnection(
         { ...rest, flags: { ...flags, connection: name } },
-        { ...definition, prefersSaved: definition.nameConnection !== undefined },
+        definition,
       )
       // A command is a new question, so it must not get what the app remembers.
       if (call.backend.isApp) await call.client.access.refresh({ connectionId: connection.id }, call.options)
@@ -110,7 +109,7 @@ export function clusterCommand<F extends Flags>(
           await call.client.connections.logIn({ connectionId: connection.id }, call.options)
         return await definition.run({ ...call, connection, connectionId: connection.id })
       } catch (error) {
-        throw addStartHint(error, { ...call, connectionId: connection.id })
+        throw addStartHint(error, { ...call, connection, connectionId: connection.id })
       }
     },
   })

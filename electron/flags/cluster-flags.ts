@@ -19,14 +19,14 @@ import {
 } from '#broker'
 import type { FlagValues } from '../cli/flags.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
-import { resolveProjectDirectory } from '../platform/project-clusters.ts'
 import type { ServerSettings } from '../services/config-files/server-resources.ts'
 import type { DeploymentSource } from '../services/shared/compose-files/read-deployment.ts'
 import { CLUSTER_PROGRAM } from './cluster-program.ts'
-import { toConnectOptions } from './connect-flags.ts'
+import { type ConnectFlags, toConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
 import { parseDataDirectoryOption, parseFirstPortOption, parseIntegerOption, UsageError } from './options.ts'
 import { parseFlags } from './parse-flags.ts'
+import { type ProjectRequest, parseProjectRequest } from './project-flags.ts'
 
 const MAX_CONTROLLERS = 5
 /** What `--for-tests` stands for. The first group of a test would otherwise wait for 50 new partitions. */
@@ -71,6 +71,8 @@ export interface ClusterSettings {
   readonly hasRegistry: boolean
   /** Null with `--no-connect`. */
   readonly connect: ConnectOptions | null
+  /** The flags that `connect` is made from. */
+  readonly connectFlags: ConnectFlags
   /** Null with `--no-ksql`. */
   readonly ksql: KsqlOptions | null
   /** Null with `--no-rest-proxy`. */
@@ -81,8 +83,8 @@ export interface ClusterSettings {
   readonly source: DeploymentSource | undefined
   /** The path of an exact copy. */
   readonly from: string | undefined
-  /** True with `--keep-data`. `dataDir` is then the project's. */
-  readonly isProject: boolean
+  /** Undefined if the flags ask for a cluster that belongs to no project. */
+  readonly projectRequest: ProjectRequest | undefined
   readonly isForTests: boolean
   readonly demo: boolean
   readonly keepRequests: boolean | undefined
@@ -120,19 +122,9 @@ export function parseClusterFlags(
   const port = parseFirstPortOption(values.port ?? (hasSource ? '0' : '9092'), brokers)
   const containers = parseContainerOptions(values)
   const source = parseSourceOptions(values, containers)
-  const isEphemeral =
-    values.ephemeral || from !== undefined || (hasSource && values['data-dir'] === undefined)
-  const isProject = values['keep-data']
-  const file = source?.paths[0]
-  if (isProject && (file === undefined || values.ephemeral || (from ?? values['data-dir']) !== undefined))
-    throw new UsageError(
-      '--keep-data requires --compose or --server-properties, and cannot be combined with --data-dir, --ephemeral, --for-tests or --from.',
-    )
-  const ownDir = isEphemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory)
-  const dataDir =
-    isProject && file !== undefined
-      ? resolveProjectDirectory(defaultDataDirectory(), { file, service: source?.service })
-      : ownDir
+  const isEphemeral = values.ephemeral || from !== undefined
+  const dataDir = isEphemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory)
+  const projectRequest = parseProjectRequest(values, { argv, source })
   const connectFlags = {
     folders: values['connect-folder'],
     pluginFolder: values['connect-plugins'],
@@ -163,9 +155,10 @@ export function parseClusterFlags(
     controlToken: parseControlToken(values, environment),
     hasRegistry: !values['no-registry'],
     connect: values['no-connect'] ? null : toConnectOptions(connectFlags, dataDir),
+    connectFlags,
     ksql: values['no-ksql'] ? null : toKsqlOptions(values['ksql-functions'], dataDir),
     restProxy: values['no-rest-proxy'] ? null : { dialect: values['rest-proxy-dialect'] },
-    isProject,
+    projectRequest,
     isForTests: values['for-tests'],
     demo: values.demo,
     keepRequests: values['keep-requests'] || undefined,
@@ -179,12 +172,9 @@ function parseSourceOptions(
   containers: ContainerOptions | undefined,
 ): DeploymentSource | undefined {
   const [kind, other] = (['compose', 'server-properties'] as const).filter((name) => flags[name].length > 0)
-  if (kind !== 'compose' && flags['compose-service'] !== undefined)
+  if (kind === 'server-properties' && flags['compose-service'] !== undefined)
     throw new UsageError('--compose-service requires --compose.')
-  if (kind === undefined) {
-    if (flags.bind === undefined) return undefined
-    throw new UsageError('--bind requires --compose or --server-properties.')
-  }
+  if (kind === undefined) return undefined
   const clash =
     other ??
     (['brokers', 'security', 'listener'] as const).find((name) => [flags[name] ?? []].flat().length > 0) ??

@@ -66,11 +66,10 @@ const flags = {
   ),
   compose: listFlag(
     'FILE',
-    'start the cluster of a Compose file: its brokers, ports, listeners, users, configs, topics and services; see docs/guides/replace-docker-kafka.md. The cluster is ephemeral unless you pass --keep-data or --data-dir; --port 0 picks free ports instead of the ports in the file',
+    'start the cluster of a Compose file: its brokers, ports, listeners, users, configs, topics and services; see docs/guides/replace-docker-kafka.md. The cluster belongs to the project and keeps its data, unless you pass --ephemeral; --port 0 picks free ports instead of the ports in the file',
   ),
-  'keep-data': switchFlag(
-    `keep the data and the ports of this project for its next start, in "projects" of the app's data directory`,
-  ),
+  project: textFlag('NAME', `start this project's cluster, as "loupe local-clusters list" names it`),
+  'keep-data': switchFlag(`fail unless the cluster is a project's, which keeps its data and its ports`),
   'compose-service': textFlag(
     'NAME',
     'if the file defines several clusters, start the cluster of this broker (default: the first)',
@@ -126,7 +125,7 @@ const flags = {
 export const CLUSTER_PROGRAM = {
   name: 'loupe cluster',
   usage: '[options]',
-  description: 'Runs a cluster until SIGINT or SIGTERM. In a checkout: npm run cluster -- [options]',
+  description: `Runs a cluster until SIGINT or SIGTERM. In the folder of a Compose file with Kafka, or below it, that is the project's cluster, unless a flag such as --brokers, --ephemeral or --data-dir asks for another. In a checkout: npm run cluster -- [options]`,
   flags,
   footer: `
 When every broker accepts requests, one JSON line is printed to stdout:

@@ -6,7 +6,7 @@ import type { ConnectionId } from '#contract/values'
 import type { SecretStore } from '../store/secret-store.ts'
 import { UsageError } from './options.ts'
 
-interface ConnectFlags {
+export interface ConnectFlags {
   readonly javaPlugins?: readonly string[] | undefined
   readonly kafkaHome?: string | undefined
   readonly folders?: readonly string[] | undefined

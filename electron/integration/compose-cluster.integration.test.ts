@@ -10,7 +10,6 @@ import { findFreePorts } from '#broker/ports/free-ports'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { startCluster } from '../library.ts'
 import { ClusterHost } from '../services/local-cluster/cluster-host.ts'
-import { readComposeSettings } from '../services/local-cluster/compose-cluster.ts'
 import { createClusterSettings } from '../testing/cluster-settings-fixture.ts'
 
 const folder = createTemporaryFolder()
@@ -90,7 +89,7 @@ it("serves the file's users, ACLs, topics and registry at its ports, also after 
 
 it('follows the file at each start of a cluster of the app', async () => {
   const settings = createClusterSettings(1)
-  settings.update(await readComposeSettings(folder))
+  settings.update({ project: { folder, kind: 'compose', paths: [folder], brokerNames: [] } })
   const host = new ClusterHost({
     clock: systemRuntime.clock,
     logger: silentLogger,

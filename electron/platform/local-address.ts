@@ -5,7 +5,6 @@ import { z } from 'zod'
 import { replaceFileSync } from '#broker/files/replace-file'
 import { AppError } from '#contract/errors'
 import { PortOwner } from '#contract/local-cluster'
-import { listProjectDirectories } from './project-clusters.ts'
 
 const ADDRESS_FILE_NAME = 'local-address.json'
 const LocalAddress = z.object({
@@ -29,12 +28,16 @@ const LocalAddress = z.object({
 })
 export type LocalAddress = z.infer<typeof LocalAddress>
 
-/**
- * Returns a function that writes the address file if the address has changed. Passing null deletes the file. Only the
- * owner of the file can read it.
- */
+/** Returns a function that writes the address file of a data directory. */
 export function createLocalAddressWriter(dataDirectory: string): (address: LocalAddress | null) => void {
-  const file = path.join(dataDirectory, ADDRESS_FILE_NAME)
+  return createAddressWriter(path.join(dataDirectory, ADDRESS_FILE_NAME))
+}
+
+/**
+ * Returns a function that writes the file, with the id of this process, if the address has changed. Passing null deletes
+ * the file. Only the owner of the file can read it.
+ */
+export function createAddressWriter(file: string): (address: object | null) => void {
   let lastWrittenText = ''
   return (address) => {
     const text = JSON.stringify({ version: 1, ...address, pid: process.pid })
@@ -49,20 +52,9 @@ export function createLocalAddressWriter(dataDirectory: string): (address: Local
   }
 }
 
-/** A running cluster of `loupe cluster --keep-data`. */
-export interface ProjectCluster {
+interface RunCluster {
   readonly name: string
   readonly address: LocalAddress
-}
-
-export function listProjectClusters(dataDirectory: string): ProjectCluster[] {
-  return listProjectDirectories(dataDirectory).flatMap(({ name, directory }) => {
-    const address = readLocalAddress(directory)
-    return address === null ? [] : [{ name, address }]
-  })
-}
-
-interface RunCluster extends ProjectCluster {
   /** `LOUPE_HOME`, if it was set inside the run. One from before the run does not choose another cluster. */
   readonly ownHome: string | undefined
 }
@@ -89,18 +81,27 @@ export function readRunCluster(): RunCluster | null {
   }
 }
 
-export function toPortOwner({ name, address }: ProjectCluster): PortOwner {
-  return { connectionId: null, name, ports: address.ports ?? [] }
+/** Reads the address file. Returns null if the file is missing, or if the process that wrote it has exited. */
+export function readLocalAddress(dataDirectory: string): (LocalAddress & { readonly pid: number }) | null {
+  return readAddressFile(path.join(dataDirectory, ADDRESS_FILE_NAME), LocalAddress)
 }
 
-/** Reads the address file. Returns null if the file is missing, or if the process that wrote it has exited. */
-export function readLocalAddress(dataDirectory: string): LocalAddress | null {
+/** The running clusters of the app, or the one that `loupe cluster` runs on the data directory itself. */
+export function listOutsideOwners(dataDirectory: string): PortOwner[] {
+  const { owners = [], ports } = readLocalAddress(dataDirectory) ?? {}
+  return ports === undefined ? owners : [{ connectionId: null, name: 'Local cluster', ports }]
+}
+
+/** Reads a file of `createAddressWriter`. Returns null if the file is missing, or if its process has exited. */
+export function readAddressFile<Address>(
+  file: string,
+  schema: z.ZodType<Address>,
+): (Address & { readonly pid: number }) | null {
   try {
-    const { pid, ...address } = LocalAddress.extend({ pid: z.int().positive() }).parse(
-      JSON.parse(fs.readFileSync(path.join(dataDirectory, ADDRESS_FILE_NAME), 'utf8')),
-    )
+    const content: unknown = JSON.parse(fs.readFileSync(file, 'utf8'))
+    const { pid } = z.object({ pid: z.int().positive() }).parse(content)
     process.kill(pid, 0) // sends no signal, and throws if the process has ended
-    return address
+    return { ...schema.parse(content), pid }
   } catch {
     return null // the file is missing, or the process that wrote it has crashed
   }

@@ -8,7 +8,6 @@ import os from 'node:os'
 import path from 'node:path'
 import {
   type ClusterServices,
-  containerAddressesOf,
   createClientRuntime,
   DataDirectoryError,
   describeLeftOutBrokers,
@@ -19,10 +18,8 @@ import {
   NodeStartError,
   openLocalCluster,
   printServiceError,
-  STALL_MESSAGES,
   startServices,
 } from '#broker'
-import { NAMED_LIKE_CA } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
 import { SERVICE_NAMES } from '#broker/launch/start-services'
@@ -39,6 +36,8 @@ import type { LocalAddress } from '../platform/local-address.ts'
 import { listPortUses } from '../services/local-cluster/kept-ports.ts'
 import type { Deployment } from '../services/shared/compose-files/read-deployment.ts'
 import { attachAuditor } from '../wiring/attach-auditor.ts'
+import { describeCluster, describeControlPortError, printLogs, printProblems } from './cluster-output.ts'
+import { findProject } from './find-project.ts'
 import { withSavedRemoteTier } from './saved-remote-tier.ts'
 import { openStartFiles } from './start-files.ts'
 
@@ -46,6 +45,10 @@ const FILE_PORT_ADVICE = 'Stop the Compose file’s containers, or pass --port 0
 
 async function main(): Promise<void> {
   const flags = parseClusterFlags(process.argv.slice(2), process.env)
+  if (typeof flags !== 'string' && flags.projectRequest !== undefined) {
+    const target = await findProject(flags.projectRequest)
+    if (target !== undefined) return (await import('./run-project.ts')).runProject(flags, target)
+  }
   const { project, deployment, defaults, copy } = await readFiles(typeof flags === 'string' ? {} : flags)
   const settings =
     defaults === undefined ? flags : parseClusterFlags(process.argv.slice(2), process.env, defaults)
@@ -61,10 +64,9 @@ async function main(): Promise<void> {
   const releaseDataDirectory = dataDir === null ? () => {} : lockDataDirectory(dataDir)
   let writeAddress: ((address: LocalAddress | null) => void) | null = null
   const cluster = openCluster({ ...settings, configs }, deployment)
-  const keptPorts = settings.isProject ? (await loadPorts()).openProjectPorts(settings) : undefined
-  await keptPorts?.assignToNodes(cluster, deployment)
   /** Names the cluster of Loupe that has a port. The system's error would blame another program. */
-  const findOwner = async () => (await loadPorts()).describePortOwner(settings, deployment)
+  const findOwner = async () =>
+    (await import('./describe-port-owner.ts')).describePortOwner(settings, deployment)
   const hint = evenQuorumHint(cluster.options.controllerCount)
   if (hint !== null) process.stderr.write(`loupe: ${hint}\n`)
   for (const warning of exposureWarnings(cluster)) process.stderr.write(`loupe: ${warning}\n`)
@@ -114,9 +116,7 @@ async function main(): Promise<void> {
         routes: createTestRoutes(async () => (await whenReady.promise).load()),
       })
     } catch (error) {
-      process.stderr.write(
-        `loupe: The control port ${settings.controlPort} cannot be opened: ${describeError(error)}. Choose another port with --control-port; 0 selects a free port.\n`,
-      )
+      printProblems(describeControlPortError(settings.controlPort, error))
       return stop(1)
     }
   }
@@ -129,7 +129,6 @@ async function main(): Promise<void> {
     connect: { ...deployment?.connect, ...settings.connect },
     deployment,
     port: settings.isForTests ? 0 : null,
-    ...keptPorts?.planServices(),
     onError: printServiceError,
   }).catch(async (error: unknown) => {
     const isFilePort = deployment && isPortInUse(error)
@@ -161,14 +160,6 @@ async function main(): Promise<void> {
     return stop(1)
   }
   const running = { cluster, services, deployment }
-  const portNotice = keptPorts?.store(running)
-  if (portNotice) printProblems(portNotice)
-  if (settings.isProject)
-    printProblems(`The data of this project is in ${dataDir}. To start afresh, delete that folder.`)
-  else if (dataDir === null && !settings.isForTests && deployment?.hasDataVolume)
-    printProblems(
-      'The file has a volume for its data, but this cluster deletes its data when it stops. To keep it, add --keep-data.',
-    )
   writeAddress?.({
     ports: listPortUses(running).map(({ port }) => port),
     bootstrapServers: cluster.bootstrapServers,
@@ -193,15 +184,6 @@ function readFiles({ apply, source, from, isForTests = false }: Partial<ClusterS
     printProblems(error)
     return process.exit(1)
   })
-}
-
-/** The stores and their schemas would slow every start. */
-function loadPorts() {
-  return import('./project-ports.ts')
-}
-
-function printProblems(error: unknown): void {
-  process.stderr.write(`${describeError(error).replaceAll(/^/gm, 'loupe: ')}\n`)
 }
 
 function openCluster(settings: ClusterSettings, deployment: Deployment | undefined): LocalCluster {
@@ -230,52 +212,6 @@ function openCluster(settings: ClusterSettings, deployment: Deployment | undefin
     containers: settings.containers,
     configs: settings.configs,
   })
-}
-
-/**
- * Failures of the remote tier are always printed, because no producer notices them while the disk fills. So is a
- * shortage of processor time, which would look like a fault of the clients.
- */
-function printLogs(cluster: LocalCluster, isVerbose: boolean): void {
-  cluster.onLog(({ record: { timeMs, level, source, message, fields } }) => {
-    const isAlwaysPrinted =
-      message === STALL_MESSAGES.shortage ||
-      // Apache Kafka can accept such a certificate, and the client is told no cause.
-      String(fields['error']).includes(NAMED_LIKE_CA) ||
-      (level === 'error' && source.endsWith('remote'))
-    if (!isVerbose && !isAlwaysPrinted) return
-    const time = new Date(timeMs).toISOString()
-    process.stderr.write(`${time} ${level} ${source}: ${message} ${JSON.stringify(fields)}\n`)
-  })
-}
-
-/** Returns the content of the JSON line that the command prints when the cluster is ready. */
-function describeCluster(
-  cluster: LocalCluster,
-  clusterServices: ClusterServices,
-  controlServer: ControlServer | null,
-) {
-  const { client } = cluster.options
-  const { bootstrapServers: bootstrap, clusterId, readyMs, listenerServers: listeners } = cluster
-  const brokers = cluster.brokers.map(({ nodeId, port, pid, metricsUrl }) => ({
-    id: nodeId,
-    host: cluster.options.host,
-    port,
-    pid,
-    dataDir: cluster.directory.nodeDirectory(nodeId),
-    metrics: metricsUrl,
-  }))
-  const services = {
-    controllers: cluster.controllers.map(({ nodeId, metricsUrl }) => ({ id: nodeId, metrics: metricsUrl })),
-    clientProperties: client?.propertiesFile,
-    listeners: client === null && Object.keys(listeners).length === 0 ? undefined : listeners,
-    containers: containerAddressesOf(cluster, clusterServices),
-    ...clusterServices.urls,
-    ...(controlServer === null
-      ? {}
-      : { controlPort: controlServer.port, controlToken: controlServer.generatedToken }),
-  }
-  return { bootstrap, clusterId, readyMs, brokers, ...services }
 }
 
 async function startClusterDemo(cluster: LocalCluster, { schemaRegistry }: ClusterServices) {

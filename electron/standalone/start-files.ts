@@ -27,17 +27,18 @@ export async function openStartFiles({
   return { project, deployment, defaults, copy }
 }
 
-async function openDeployment(source: DeploymentSource, isBrief: boolean) {
+async function openDeployment(source: DeploymentSource, isForTests: boolean) {
   const { readDeployment } = await import('../services/shared/compose-files/read-deployment.ts')
   const { finishDeployment, formatReport } = await import(
     '../services/shared/compose-files/finish-deployment.ts'
   )
-  const deployment = await readDeployment(source)
+  const deployment = await readDeployment({ ...source, expectsContainers: !isForTests })
   const finish = async (cluster: LocalCluster, services: ClusterServices) => {
     const report = await finishDeployment(cluster, services, deployment)
     const summary = `Settings that are left out or changed: ${report.leftOut.length}. "loupe cluster" with the same file lists them.`
     const briefLines = report.leftOut.length === 0 ? [] : [summary]
-    for (const line of isBrief ? briefLines : formatReport(report)) process.stderr.write(`loupe: ${line}\n`)
+    for (const line of isForTests ? briefLines : formatReport(report))
+      process.stderr.write(`loupe: ${line}\n`)
     return report
   }
   return { ...deployment, finish }

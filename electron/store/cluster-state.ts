@@ -18,6 +18,8 @@ export type ClusterState = z.infer<typeof ClusterState>
 
 export interface ClusterStateStore {
   read(): ClusterState
+  /** Reads the file again, because the app and `loupe cluster` both write that of a project. */
+  reload(): void
   /** Never throws, because a full disk must not keep the user from starting or stopping a cluster. */
   update(change: Partial<ClusterState>): void
 }
@@ -38,6 +40,10 @@ export function openClusterState(
   let state = store.value
   return {
     read: () => state,
+    reload: () => {
+      store.reload()
+      state = store.value
+    },
     update: (change) => {
       state = { ...state, ...change }
       try {

@@ -35,6 +35,11 @@ export class JsonStore<T> {
     return this.#value
   }
 
+  /** Reads the file again, because another process can have changed it. */
+  reload(): void {
+    this.#value = this.#load()
+  }
+
   /** Replaces the value and writes it to disk synchronously. Throws if the folder is not writable. */
   save(value: T): void {
     const { file, migrations } = this.#options

@@ -1,20 +1,26 @@
 /**
  * The folder `clusters` of the data directory. Each added local cluster has a subfolder, named by its id, with its
- * settings, data and snapshots. The cluster `local` has only its state and its snapshots here.
+ * settings, data and snapshots. The cluster `local` has only its state and its snapshots here. The app, commands and
+ * `loupe cluster` use the folder at the same time.
  */
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import { NEWEST_RELEASE } from '#broker'
+import { NEWEST_RELEASE, systemRuntime } from '#broker'
 import type { Logger } from '#broker/base/logger'
+import { fieldsOf } from '#broker/base/objects'
+import { waitUntil } from '#broker/base/wait-until'
+import { DataDirectoryError, lockDirectory } from '#broker/cluster/directory-lock'
 import { renameSync } from '#broker/files/held-files'
 import { LocalClusterSettings, MAX_LOCAL_CLUSTERS, Racks } from '#contract/local-cluster'
 import { DEFAULT_REMOTE_TIER, RemoteTier } from '#contract/remote-tier'
 import { ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { resolveProjectFolder } from '../platform/project-folder.ts'
 import { type ClusterStateStore, openClusterState } from './cluster-state.ts'
 import { JsonStore } from './json-store.ts'
 
 const DELETED_SUFFIX = '.deleted'
+const LOCK_WAIT = { timeoutMs: 10_000, intervalMs: 20 }
 
 const StoredCluster = z.object({
   // Older files lack these fields.
@@ -26,6 +32,8 @@ const StoredCluster = z.object({
   slot: z.int().min(1).max(MAX_LOCAL_CLUSTERS),
   /** Versions up to 0.5.0 have no `state.json`, and keep this here. It applies until that file exists. */
   startsWithApp: z.boolean(),
+  /** Replaces the data directory as the parent of the folders `connect` and `ksql`; see `migrate-kept-data.ts`. */
+  servicesDirectory: z.string().exactOptional(),
 })
 export type StoredCluster = z.infer<typeof StoredCluster>
 
@@ -45,7 +53,7 @@ export class LocalClusterStore {
       .map((name) => ConnectionId.parse(name))
   }
 
-  folderOf(id: ConnectionId, part: 'data' | 'snapshots' | 'copy.loupe'): string {
+  folderOf(id: ConnectionId, part: '' | 'data' | 'snapshots' | 'copy.loupe' = ''): string {
     return path.join(this.#root, id, part)
   }
 
@@ -66,7 +74,7 @@ export class LocalClusterStore {
         slot: MAX_LOCAL_CLUSTERS,
         startsWithApp: false,
       },
-      migrations: [],
+      migrations: [replaceComposeFile],
       logger: this.#logger,
     })
   }
@@ -78,6 +86,27 @@ export class LocalClusterStore {
   openState(id: ConnectionId, file: StoredCluster | null): ClusterStateStore {
     const initial = { startsWithApp: file?.startsWithApp ?? true, wasUp: file?.startsWithApp ?? false }
     return openClusterState(path.join(this.#root, id), initial, this.#logger)
+  }
+
+  /** Runs `task` while no other process adds a cluster. @throws DataDirectoryError. */
+  async whileLocked<Result>(task: () => Result): Promise<Result> {
+    const lock = () => lockDirectory(this.#root, 'clusters.lock')
+    let release: (() => void) | undefined
+    const tryLock = () => {
+      try {
+        release = lock()
+      } catch (error) {
+        if (!(error instanceof DataDirectoryError && error.code === 'LOCKED')) throw error
+      }
+      return release !== undefined
+    }
+    await waitUntil(tryLock, { ...LOCK_WAIT, clock: systemRuntime.clock })
+    release ??= lock()
+    try {
+      return task()
+    } finally {
+      release()
+    }
   }
 
   /** Removes a cluster in one step. `deleteRemoved` frees its space. */
@@ -96,4 +125,12 @@ export class LocalClusterStore {
     const isFolder = fs.statSync(this.#root, { throwIfNoEntry: false })?.isDirectory() === true
     return isFolder ? fs.readdirSync(this.#root) : []
   }
+}
+
+/** Format 0 has the path of a Compose file or its folder instead of a project. */
+function replaceComposeFile(data: unknown): unknown {
+  const { composeFile: file, ...settings } = fieldsOf(fieldsOf(data)['settings'])
+  if (typeof file !== 'string') return data
+  const project = { folder: resolveProjectFolder(file), kind: 'compose', paths: [file], brokerNames: [] }
+  return { ...fieldsOf(data), settings: { ...settings, project } }
 }

@@ -54,6 +54,7 @@ export class SecretStore {
 
   /** Decrypts all secrets. A secret that cannot be decrypted is treated as missing, so the user must enter it again. */
   async load(): Promise<void> {
+    this.#store.reload()
     for (const [id, secrets] of Object.entries(this.#store.value)) {
       const entries = Object.entries(secrets).map(async ([name, encryptedText]) => [
         name,
@@ -108,6 +109,12 @@ export class SecretStore {
       [...this.#secrets].flatMap(([key, { password }]) =>
         key.startsWith(prefix) && password !== undefined ? [[key.slice(prefix.length), password]] : [],
       ),
+    )
+  }
+
+  hasUnreadableConnectorSecrets(id: ConnectionId): boolean {
+    return Object.keys(this.#store.value).some(
+      (key) => key.startsWith(toConnectorPrefix(id)) && this.hasUnreadableSecrets(key),
     )
   }
 

@@ -20,8 +20,8 @@ export function createCommandFixture(script = commandScript('loupe')) {
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe command '))
   // A busy machine must not cut off the clean end of an interrupted command.
   const env = { ...process.env, LOUPE_HOME: dataDirectory, LOUPE_STOP_TIMEOUT_MS: String(WAIT_TIMEOUT_MS) }
-  const start = (args: readonly string[]) => {
-    const child = spawn(process.execPath, [script, ...args], { env, cwd: dataDirectory })
+  const start = (args: readonly string[], cwd = dataDirectory) => {
+    const child = spawn(process.execPath, [script, ...args], { env, cwd })
     const output = { stdout: '', stderr: '' }
     for (const name of ['stdout', 'stderr'] as const)
       child[name].setEncoding('utf8').on('data', (text: string) => (output[name] += text))
@@ -34,6 +34,7 @@ export function createCommandFixture(script = commandScript('loupe')) {
   return {
     dataDirectory,
     env,
+    script,
     start,
     run: (args: readonly string[], input: string | Buffer = '') => {
       const { child, result } = start(args)

@@ -91,7 +91,7 @@ async function openCommandEndpoint(
     const updateAddress = () =>
       writeAddress({
         bootstrapServers: clusterHost.bootstrapServers,
-        schemaRegistry: clusterHost.schemaRegistry,
+        schemaRegistry: clusterHost.registryEndpoint?.url ?? null,
         owners: clusters.listPortOwners(),
         app: { port: host.port, token: host.token, version: platform.version },
       })

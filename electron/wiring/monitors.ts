@@ -60,13 +60,13 @@ export function createMonitors(
     clock,
     ...(isCommand ? {} : { eventStore }),
     localNodes: (id) => {
-      const host = clusters.find(id)?.host
-      return host === undefined
+      const cluster = clusters.find(id)
+      return cluster === undefined
         ? null
         : {
-            read: () => host.nodes,
-            readLatestStall: () => host.latestStall,
-            onChange: (listener) => host.onChange(listener),
+            read: () => cluster.facts.nodes,
+            readLatestStall: () => cluster.facts.latestStall,
+            onChange: (listener) => clusters.onChange((changedId) => changedId === id && listener()),
           }
     },
   })
@@ -91,7 +91,7 @@ export function createMonitors(
     connections,
     readProblems: (connectionId, signal) => services().health.services({ connectionId }, { signal }),
     readGroups: (connectionId, signal) => services().history.groups({ connectionId }, { signal }),
-    localNodes: (id) => clusters.find(id)?.host.metricsNodes ?? [],
+    localNodes: (id) => clusters.find(id)?.facts.metricsNodes ?? [],
   })
   resources.defer(() => collector.dispose())
   connections.onEdit((id) => collector.alerts.handleChange(id))
@@ -155,10 +155,7 @@ export function createOverviews(
     },
     listAlertGaps: (id) => parts.collector.listAlertGaps(id),
     listSamples: (id) => parts.collector.getOrCreateSampler(id).currentSamples,
-    listLocalClusters: () =>
-      clusters
-        .list()
-        .map(({ id, host, settings }) => ({ ...host.status(), connectionId: id, settings: settings.read() })),
+    listLocalClusters: () => clusters.list().map((cluster) => clusters.statusOf(cluster)),
   })
   return { flow: createFlowService(sources), health }
 }

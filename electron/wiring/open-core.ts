@@ -10,7 +10,7 @@ import {
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { DisposableStack } from '#broker/base/disposable'
-import type { Logger } from '#broker/base/logger'
+import { describeError, type Logger } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { startDemo } from '../../resources/demo/demo.ts'
@@ -18,16 +18,18 @@ import type { removeDemo } from '../../resources/demo/remove-demo.ts'
 import { toAppConnectOptions } from '../flags/connect-flags.ts'
 import { toKsqlOptions } from '../flags/ksql-flags.ts'
 import { resolveClusterDirectory } from '../platform/data-directory.ts'
-import { listProjectClusters, toPortOwner } from '../platform/local-address.ts'
+import { listOutsideOwners } from '../platform/local-address.ts'
 import type { Platform } from '../platform/platform.ts'
 import { ActivityLog } from '../services/activity/activity.ts'
 import { ActivityInbox } from '../services/activity/activity-inbox.ts'
 import { Connections } from '../services/connections/connections-service.ts'
 import { JobManager } from '../services/jobs/jobs.ts'
-import { ClusterHost } from '../services/local-cluster/cluster-host.ts'
+import { ClusterHost, type ClusterHostOptions } from '../services/local-cluster/cluster-host.ts'
 import { openDefaultSettings } from '../services/local-cluster/cluster-settings.ts'
 import { type HostPlace, LocalClusters } from '../services/local-cluster/local-clusters.ts'
+import { moveProjectPasswords } from '../services/local-cluster/move-project-passwords.ts'
 import { toRemoteTierConfigs } from '../services/local-cluster/remote-tier-configs.ts'
+import { TerminalFiles } from '../services/local-cluster/terminal-files.ts'
 import type { Reader } from '../services/messages/open-reader.ts'
 import { ReaderThread } from '../services/messages/reader-thread.ts'
 import { RecoveryWrites } from '../services/recovery/recovery-writes.ts'
@@ -35,10 +37,12 @@ import { KeptBatches } from '../services/shared/fetching/kept-batches.ts'
 import type { SqlOptions } from '../services/sql/sql-service.ts'
 import { Database } from '../store/database.ts'
 import { LocalClusterStore } from '../store/local-cluster-store.ts'
+import { migrateKeptData } from '../store/migrate-kept-data.ts'
 import { ProfileStore } from '../store/profile-store.ts'
 import { SecretStore } from '../store/secret-store.ts'
 import { SettingsStore } from '../store/settings-store.ts'
 import { WorkspaceStore } from '../store/workspace-store.ts'
+import { connectToTerminal } from './connect-to-terminal.ts'
 
 /** The default port of the local cluster's first broker. If it is in use, higher ports are tried. */
 const LOCAL_CLUSTER_PORT = 9_092
@@ -64,6 +68,8 @@ export interface AppOptions {
   readonly sql?: SqlOptions
   /** Reads records in place of the reader thread. The app closes it. */
   readonly reader?: Reader | undefined
+  /** Returns the options of a host that `loupe cluster` replaces. */
+  readonly adjustHost?: (options: ClusterHostOptions & HostPlace) => ClusterHostOptions
 }
 
 /** The arguments that all setup steps share. */
@@ -95,7 +101,7 @@ export type DemoCode = () => {
 export async function openCore(context: AppContext, demo: DemoCode): Promise<Core> {
   const { logger, resources } = context
   const stores = await openStores(context)
-  const clusters = createLocalClusters(context, { ...stores, demo, core: () => core })
+  const clusters = await createLocalClusters(context, { ...stores, demo, core: () => core })
   const keptBatches = context.isCommand === true ? undefined : openKeptBatches(context, stores.settings)
   const connections = createConnections(context, { ...stores, keptBatches }, clusters)
   const jobs = new JobManager({
@@ -140,22 +146,33 @@ interface HostParts extends Stores {
   readonly core: () => Core
 }
 
-function createLocalClusters(context: AppContext, stores: HostParts): LocalClusters {
+async function createLocalClusters(context: AppContext, stores: HostParts): Promise<LocalClusters> {
   const { platform, clock, resources, brokerCount, clusterPort: port = LOCAL_CLUSTER_PORT } = context
   const logger = context.logger.child('local-cluster')
+  const { dataDirectory } = platform
+  const isApp = context.isCommand !== true
+  const store = new LocalClusterStore(dataDirectory, logger)
+  await migrateKeptData(dataDirectory, { store, logger })
+  const files = new TerminalFiles(dataDirectory)
   const clusters = new LocalClusters({
     clock,
     logger,
-    store: new LocalClusterStore(platform.dataDirectory, logger),
+    dataDirectory,
+    store,
+    isApp,
+    terminals: { files, connect: connectToTerminal, followsStatus: isApp },
     defaultCluster: {
       settings: openDefaultSettings(stores.settings, { port, brokerCount }),
       dataDirectory: resolveClusterDirectory(platform.dataDirectory),
     },
     createHost: (id, place) => createClusterHost(context, stores, { id, ...place }),
-    listOutsideOwners: () => listProjectClusters(platform.dataDirectory).map(toPortOwner),
+    listOutsideOwners: () => (isApp ? [] : listOutsideOwners(dataDirectory)),
     connections: () => stores.core().connections,
   })
   resources.defer(() => clusters.dispose())
+  const onError = (error: unknown) =>
+    logger.warn('cannot watch for clusters in terminals', { error: describeError(error) })
+  if (isApp) resources.defer(files.watch(() => clusters.refresh(), onError))
   stores.settings.onChange(() => clusters.notify(LOCAL_CONNECTION_ID))
   return clusters
 }
@@ -166,7 +183,8 @@ function createClusterHost(
   { id, ...place }: HostPlace & { readonly id: ConnectionId },
 ): ClusterHost {
   const { platform, logger, clock } = context
-  const connect = toAppConnectOptions(platform.dataDirectory, secrets, id)
+  const { servicesDirectory = platform.dataDirectory } = place
+  const connect = toAppConnectOptions(servicesDirectory, secrets, id)
   const reachDemo = (cluster: LocalCluster) => ({
     bootstrap: cluster.internalServers.join(','),
     runtime: createClientRuntime(demo().internalAccessOf(cluster).credentials),
@@ -174,23 +192,26 @@ function createClusterHost(
     services: clusterHost.services.running,
     // All local clusters share the folder of Connect.
     folder: path.join(
-      platform.dataDirectory,
+      servicesDirectory,
       'connect',
       'files',
       id === LOCAL_CONNECTION_ID ? 'demo' : `demo-${id}`,
     ),
   })
-  const clusterHost: ClusterHost = new ClusterHost({
+  const options: ClusterHostOptions & HostPlace = {
     ...place,
     clock,
     logger: logger.child('local-cluster'),
     isEphemeral: false,
     onPortsChanged: (portChange) => context.printNotice(formatPortChangeNotice(portChange)),
-    passwordStore: secrets.clusterPasswords(id),
+    openPasswordStore: () =>
+      place.settings.read().project === undefined
+        ? secrets.clusterPasswords(id)
+        : moveProjectPasswords(secrets.clusterPasswords(id), place.dataDirectory),
     readConfigs: () => toRemoteTierConfigs(place.settings.read().remoteTier, secrets.remoteTierSecret(id)),
     isDemoEnabled: id === LOCAL_CONNECTION_ID && context.isDemoAllowed && settings.value.demoData,
     serviceNames: ['schemaRegistry', 'connect', 'ksql', 'restProxy'],
-    ksql: toKsqlOptions(undefined, platform.dataDirectory),
+    ksql: toKsqlOptions(undefined, servicesDirectory),
     connect,
     rest: {
       isNeeded: () =>
@@ -218,7 +239,8 @@ function createClusterHost(
       if (id === LOCAL_CONNECTION_ID) settings.update({ demoData: false })
       return demo().removeDemo({ ...removal, ...reachDemo(cluster) })
     },
-  })
+  }
+  const clusterHost: ClusterHost = new ClusterHost(context.adjustHost?.(options) ?? options)
   return clusterHost
 }
 

@@ -37,7 +37,7 @@ export function createReadingServices(context: AppContext, core: Core, services:
     listConnectUrls: (id: ConnectionId) => listConnectUrls(core, id),
     isKsqlRunning: (id: ConnectionId) =>
       isLocalId(id)
-        ? clusters.get(id).host.services.isThreadRunning('ksql')
+        ? clusters.get(id).facts.runningServices.includes('ksql')
         : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
   }
   const owners = new OwnerDirectory(sources)
@@ -73,7 +73,7 @@ function listConnectUrls({ connections, clusters }: Core, id: ConnectionId) {
     return splitConnectUrls(connections.profileOf(id).security.connectUrls).concat(
       connections.ownWorkers.has(id) ? OWN_WORKER : [],
     )
-  return clusters.get(id).host.services.isThreadRunning('connect') ? [undefined] : []
+  return clusters.get(id).facts.runningServices.includes('connect') ? [undefined] : []
 }
 
 /** Reads `CHANGELOG.md` from the root folder of the app. */

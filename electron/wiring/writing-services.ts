@@ -25,7 +25,7 @@ export function createWritingServices(
     clock,
     services,
     startJob: (spec) => jobs.start(spec),
-    restProxyOf: (id) => (isLocalId(id) ? clusters.get(id).host.status().restProxy : null),
+    restProxyOf: (id) => (isLocalId(id) ? clusters.statusOf(clusters.get(id)).restProxy : null),
   })
   return { producing, schemas: createSchemasService(connections, schemaThread) }
 }

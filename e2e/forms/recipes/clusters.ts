@@ -113,7 +113,7 @@ export const COPY_RECIPES: Recipes = {
   }),
   'local-cluster/new-local-cluster-from-a-compose-file': onCluster(
     'From a Compose file…',
-    'create localCluster.start',
+    'openProject localCluster.start',
     {
       setUp: [file('~/$.yml', 'services:\n  kafka:\n    image: apache/kafka:4.0.0\n')],
       values: { 'Compose file or its folder': '~/$.yml' },

@@ -97,6 +97,7 @@ export const faults: CommandGroup = {
       summary: 'remove a rule, or "all" rules',
       examples: ['faults remove all'],
       flags: LAB_FLAGS,
+      use: 'change',
       run: async (call) => {
         const [id = ''] = call.args
         await labOfCall(call).faults.remove(

@@ -1,23 +1,34 @@
-/** `loupe local-clusters` and `loupe snapshots`. The clusters run in the app. */
+/** `loupe local-clusters` and `loupe snapshots`. The clusters run in the app; that of a project can also run in `loupe cluster`. */
 import path from 'node:path'
 import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/base/kafka-releases'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus, PortClash } from '#contract/local-cluster'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
-import { UsageError } from '../../flags/options.ts'
-import type { BackendCall, ChangeCall } from '../call.ts'
+import { parseDataDirectoryOption, UsageError } from '../../flags/options.ts'
+import { defaultDataDirectory } from '../../platform/data-directory.ts'
+import { findProjectFolder } from '../../platform/project-folder.ts'
+import type { BackendCall, ChangeCall, ClusterCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { backendCommand, type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { choiceFlag, FORMAT_FLAGS, integerFlag, switchFlag, textFlag } from '../flags.ts'
+import { chooseProjectCluster } from '../connection/default-cluster.ts'
+import { startInBackground } from '../connection/start-in-background.ts'
+import {
+  type CONNECTION_FLAGS,
+  choiceFlag,
+  FORMAT_FLAGS,
+  integerFlag,
+  switchFlag,
+  textFlag,
+} from '../flags.ts'
 import { listJsonFields, printRows } from '../terminal/output.ts'
 
-type ConnectionFlags = { readonly connection: string | undefined; readonly bootstrap: string | undefined }
+type NamingCall = BackendCall<typeof CONNECTION_FLAGS>
 type AppCall = BackendCall<typeof FORMAT_FLAGS>
 
 export const localClusters: CommandGroup = {
   usage: 'local-clusters',
-  summary: 'list, create, start, stop and delete the local clusters of the running app',
+  summary: 'list, create, start, stop and delete the local clusters',
   commands: [
     backendCommand({
       usage: 'list',
@@ -25,7 +36,7 @@ export const localClusters: CommandGroup = {
       examples: ['local-clusters list'],
       flags: FORMAT_FLAGS,
       run: async (call) => {
-        const service = serviceOf(call)
+        const service = call.client.localCluster
         const profiles = (await call.client.connections.list({}, call.options)).filter(({ id }) =>
           isLocalId(id),
         )
@@ -38,7 +49,8 @@ export const localClusters: CommandGroup = {
     backendCommand({
       usage: 'create <name>',
       summary: 'create a local cluster',
-      examples: ['local-clusters create standby --brokers 1'],
+      examples: ['local-clusters create standby --brokers 1', 'local-clusters create shop --compose .'],
+      use: 'save',
       flags: {
         ...FORMAT_FLAGS,
         brokers: integerFlag('the number of brokers (default: 1)', { min: 1, max: 9 }),
@@ -47,8 +59,9 @@ export const localClusters: CommandGroup = {
         secure: switchFlag('require TLS and a password'),
         compose: textFlag(
           'file',
-          'a Compose file, which defines the brokers, the version, the ports and the security',
+          `a project's Compose file or folder, which defines the brokers, the version, the ports and the security`,
         ),
+        yes: switchFlag('accepted as by the other commands; this command does not ask'),
       },
       run: async (call) => {
         const {
@@ -57,29 +70,29 @@ export const localClusters: CommandGroup = {
           'kafka-version': kafkaVersion,
           secure: isSecured,
         } = call.flags
-        const localCluster = serviceOf(call)
-        const status = await localCluster.create({
-          name: call.args[0] ?? '',
-          brokerCount,
-          port,
-          kafkaVersion,
-          isSecured,
-          ...(call.flags.compose !== undefined && { composeFile: path.resolve(call.flags.compose) }),
-        })
+        const { compose } = call.flags
+        const name = call.args[0] ?? ''
+        if (compose === undefined) requireApp(call)
+        const status =
+          compose === undefined
+            ? await call.client.localCluster.create({ name, brokerCount, port, kafkaVersion, isSecured })
+            : await call.client.localCluster.openProject({ name, path: path.resolve(compose) })
+        if ('isNew' in status && !status.isNew)
+          call.terminal.note(`The project already has this cluster, which keeps its data.`)
         await printClusters(call, [status])
         if (status.portClash) call.terminal.note(describeClash(status.settings.name, status.portClash))
       },
     }),
     changeCommand({
       usage: 'start [cluster]',
-      summary: 'start a local cluster (default: Local cluster)',
+      summary: `start a local cluster (default: that of this folder's project, or else Local cluster)`,
       examples: ['local-clusters start standby', 'local-clusters start shop --take-ports'],
       flags: { 'take-ports': switchFlag('stop the local clusters that use the same ports') },
-      nameConnection: nameClusterOrFirst,
+      nameConnection: (call) => nameClusterOrFirst(call, { mayCreate: true }),
       run: async (call) => {
         const { connectionId, connection, flags, terminal } = call
         const localCluster = serviceOf(call)
-        await localCluster.status({ connectionId }, call.options)
+        const before = await localCluster.status({ connectionId }, call.options)
         const plan = {
           rows: [{ action: 'start a local cluster', object: connection.name }],
           notes: flags['take-ports'] ? ['This stops the local clusters that use the same ports.'] : [],
@@ -87,6 +100,8 @@ export const localClusters: CommandGroup = {
           isRoutine: true,
         }
         if ((await confirmPlan(call, plan)) === null) return
+        if (before.state === 'running') terminal.note(`${connection.name} already runs.`)
+        if (!call.backend.isApp && !before.isActive) await startWithoutApp(call, before)
         const start = localCluster.start({ connectionId, onPortClash: flags['take-ports'] ? 'take' : 'move' })
         const status = await start.catch(async (cause: unknown) => {
           const { portClash } = await localCluster.status({ connectionId })
@@ -95,6 +110,7 @@ export const localClusters: CommandGroup = {
         })
         await printClusters(call, [status])
         if (status.portNotice !== undefined) terminal.note(status.portNotice)
+        for (const line of before.isActive ? [] : (status.report?.docker ?? [])) terminal.note(line)
       },
     }),
     clusterAction(
@@ -109,7 +125,7 @@ export const localClusters: CommandGroup = {
         summary: 'delete a local cluster with its data and snapshots',
         isPermanent: true,
         endsUses: true,
-        nameConnection: nameClusterOrFirst,
+        nameConnection: (call) => nameClusterOrFirst(call),
       },
       ({ client, connectionId, connection }) =>
         client.localCluster.remove({ connectionId, confirmation: connection.name }),
@@ -119,7 +135,7 @@ export const localClusters: CommandGroup = {
 
 export const snapshots: CommandGroup = {
   usage: 'snapshots',
-  summary: 'save and restore all data of a local cluster of the running app',
+  summary: 'save and restore all data of a local cluster',
   commands: [
     readCommand({
       usage: 'list',
@@ -175,7 +191,7 @@ function clusterAction(
     readonly endsUses?: boolean
     /** Throws before the plan is shown, if the action cannot succeed. */
     readonly check?: (call: ChangeCall) => Promise<unknown>
-    readonly nameConnection?: typeof nameCluster
+    readonly nameConnection?: (call: NamingCall) => string | undefined | Promise<string | undefined>
   },
   act: (call: ChangeCall) => Promise<unknown>,
 ) {
@@ -211,15 +227,53 @@ function clusterAction(
 }
 
 /** @throws UsageError. */
-function nameCluster([name]: readonly string[], { connection: flag }: ConnectionFlags): string | undefined {
+function nameCluster({ args: [name], flags: { connection: flag } }: NamingCall): string | undefined {
   if (name !== undefined && flag !== undefined && name !== flag)
     throw new UsageError('Specify the cluster either as an argument or with --connection.')
   return name ?? flag
 }
 
 /** The cluster that happens to run is no default for a start, nor for a deletion. */
-function nameClusterOrFirst(args: readonly string[], flags: ConnectionFlags): string | undefined {
-  return nameCluster(args, flags) ?? (flags.bootstrap === undefined ? LOCAL_CONNECTION_ID : undefined)
+async function nameClusterOrFirst(call: NamingCall, { mayCreate = false } = {}): Promise<string | undefined> {
+  const name = nameCluster(call)
+  if (name !== undefined || call.flags.bootstrap !== undefined) return name
+  const profiles = await call.client.connections.list({}, call.options)
+  const { folder, isKnown } =
+    findProjectFolder(
+      process.cwd(),
+      profiles.map(({ projectFolder }) => projectFolder),
+    ) ?? {}
+  if (folder === undefined || isKnown) return chooseProjectCluster(call, profiles) ?? LOCAL_CONNECTION_ID
+  if (!mayCreate || Reflect.get(call.flags, 'dry-run') === true)
+    throw new AppError(
+      'not-found',
+      `The project in ${folder} has no cluster yet. For another cluster, pass its name.`,
+    )
+  return call.client.localCluster.openProject({ path: folder }).then(
+    ({ connectionId }) => connectionId,
+    (error: unknown) => {
+      if (error instanceof AppError && error.detail['hasNoBroker']) return LOCAL_CONNECTION_ID
+      throw error
+    },
+  )
+}
+
+async function startWithoutApp(
+  call: ChangeCall<{ 'take-ports': ReturnType<typeof switchFlag> }>,
+  status: LocalClusterStatus,
+) {
+  const { localCluster } = call.client
+  const { portClash } = await localCluster.checkPorts({ connectionId: status.connectionId }, call.options)
+  const owners = portClash?.canMove === false ? portClash.owners : []
+  if (
+    portClash &&
+    owners.length > 0 &&
+    (!call.flags['take-ports'] || owners.some(({ connectionId }) => connectionId === null))
+  )
+    throw new AppError('cluster-error', describeClash(status.settings.name, portClash))
+  for (const { connectionId } of owners) if (connectionId !== null) await localCluster.stop({ connectionId })
+  const home = parseDataDirectoryOption(call.flags['data-dir'], defaultDataDirectory)
+  await startInBackground(status, { home, signal: call.terminal.signal })
 }
 
 function describeClash(name: string, { message, owners }: PortClash): string {
@@ -228,19 +282,33 @@ function describeClash(name: string, { message, owners }: PortClash): string {
   return `${message} To stop ${owners.map((owner) => owner.name).join(' and ')} and start ${name}: ${command}`
 }
 
-function serviceOf({ backend, client }: AppCall) {
-  if (backend.isApp) return client.localCluster
-  throw new AppError(
-    'unsupported',
-    'Local clusters run in the app. Open the app, or start loupe app --headless.',
-  )
+function serviceOf(call: ClusterCall) {
+  if (call.connection.projectFolder === undefined) requireApp(call)
+  return call.client.localCluster
+}
+
+function requireApp({ backend }: AppCall): void {
+  if (!backend.isApp)
+    throw new AppError(
+      'unsupported',
+      'Local clusters run in the app. Open the app, or start loupe app --headless.',
+    )
 }
 
 function printClusters(call: AppCall, clusters: readonly LocalClusterStatus[]): Promise<void> {
+  const { isApp, localAddress } = call.backend
   return printRows(
     call,
-    ['name', 'state', 'brokerCount', 'kafkaVersion', 'bootstrapServers', 'schemaRegistry', 'error'],
-    clusters.map((status) => ({ ...status.settings, ...status })),
+    ['name', 'state', 'brokerCount', 'kafkaVersion', 'bootstrapServers', 'schemaRegistry', 'error', 'folder'],
+    clusters.map((status) => ({
+      ...status.settings,
+      ...status,
+      folder: status.settings.project?.folder ?? null,
+      // Without the app, `loupe cluster` can run the first cluster.
+      ...(status.connectionId === LOCAL_CONNECTION_ID &&
+        !isApp &&
+        localAddress && { ...localAddress, state: 'running' }),
+    })),
   )
 }
 

@@ -1,14 +1,13 @@
 /** Connects a command to the services: those of the running app if there is one, or else its own. */
 import { createClient } from '#contract/client'
 import { AppError } from '#contract/errors'
-import { listProjectClusters, readLocalAddress } from '../../platform/local-address.ts'
+import { readLocalAddress } from '../../platform/local-address.ts'
 import { readVersion } from '../../platform/version.ts'
 import type { Backend, BackendUse } from '../call.ts'
 
 /** @throws AppError if the app has another version or does not answer; DataDirectoryError. */
 export async function openBackend(dataDirectory: string, use: BackendUse): Promise<Backend> {
   const localAddress = readLocalAddress(dataDirectory)
-  const projects = listProjectClusters(dataDirectory)
   if (localAddress?.app !== undefined) {
     const { version, ...endpoint } = localAddress.app
     if (version !== readVersion())
@@ -25,7 +24,7 @@ export async function openBackend(dataDirectory: string, use: BackendUse): Promi
         handle.close()
         return null
       }
-      return { client: handle.client, isApp: true, localAddress, projects, needsKeychain: () => false, close }
+      return { client: handle.client, isApp: true, localAddress, needsKeychain: () => false, close }
     }
     // Nothing listens on the port: the app has crashed, and another process has its id.
   }
@@ -34,7 +33,6 @@ export async function openBackend(dataDirectory: string, use: BackendUse): Promi
     // A command only waits for its records, and a second thread would load its code again.
     ...(await startOwnServices(dataDirectory, use, { readsInOwnThread: true })),
     isApp: false,
-    projects,
     localAddress: localAddress?.app === undefined ? localAddress : null,
   }
 }

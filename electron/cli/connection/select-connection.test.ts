@@ -22,7 +22,6 @@ it.each([
       client: { connections },
       isApp: false,
       localAddress: null,
-      projects: [],
     } as unknown as Backend
     expect(await findConnection(backend, LOCAL_CONNECTION_ID)).toMatchObject({ isLocal })
   },
@@ -43,22 +42,3 @@ it('says how to start a server that does not answer, unless it belongs to anothe
   const otherError = new AppError('not-found', 'No topic.')
   expect(addStartHint(otherError, call)).toBe(otherError)
 })
-
-it.each([
-  ['local-3f9a01c7', { isApp: false, isActive: false, prefersSaved: false }, 'project'],
-  ['local-3f9a01c7', { isApp: true, isActive: false, prefersSaved: false }, 'project'],
-  ['local-3f9a01c7', { isApp: true, isActive: true, prefersSaved: false }, 'local-3f9a01c7'],
-  ['local-3f9a01c7', { isApp: true, isActive: false, prefersSaved: true }, 'local-3f9a01c7'],
-  ['remote', { isApp: false, isActive: false, prefersSaved: false }, 'remote'],
-])(
-  'decides between a running project and the connection %s of the same name (%j)',
-  async (id, given, found) => {
-    const client = {
-      connections: { list: async () => [{ id, name: 'shop' }], attach: async () => ({ id: 'project' }) },
-      localCluster: { status: async () => given },
-    }
-    const projects = [{ name: 'shop', address: { bootstrapServers: 'localhost:9092' } }]
-    const backend = { client, isApp: given.isApp, projects } as unknown as Backend
-    expect(await findConnection(backend, 'shop', given)).toMatchObject({ id: found, name: 'shop' })
-  },
-)

@@ -19,13 +19,14 @@ import { listLocalActions } from '#contract/logic/connections/local-actions'
 import { GOOGLE_LOGIN, toAzureLogin } from '#contract/logic/connections/token-presets'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import { RegistryUrlInput } from '#contract/registry-url'
-import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
-import { type LocalAddress, type ProjectCluster, readRunCluster } from '../../platform/local-address.ts'
+import { type LocalAddress, readRunCluster } from '../../platform/local-address.ts'
 import { addStrimziCredentials } from '../../services/connections/kubernetes/add-strimzi-credentials.ts'
 import type { Backend, BackendCall, Call } from '../call.ts'
 import type { ADDRESS_FLAGS, CONNECTION_FLAGS } from '../flags.ts'
 import { readUserFile } from '../terminal/read-input.ts'
+import { chooseDefaultCluster } from './default-cluster.ts'
 import { readKubernetesFlags } from './kubernetes-flags.ts'
 
 export type Address = Omit<z.infer<typeof AttachInput>, 'isLocal' | 'isScratch'>
@@ -41,7 +42,7 @@ const DEFAULT_ADDRESS = {
 /** @throws UsageError; AppError with code `not-found`. */
 export async function selectConnection(
   call: BackendCall<typeof CONNECTION_FLAGS>,
-  { needsBrokers = true, prefersSaved = false } = {},
+  { needsBrokers = true } = {},
 ): Promise<ConnectionProfile> {
   const { backend, flags, terminal } = call
   if (
@@ -67,9 +68,7 @@ export async function selectConnection(
     if (!isLocal) return backend.client.connections.attach(address)
   }
   const name = address === null ? flags.connection : LOCAL_CONNECTION_ID
-  const connection = await (name === undefined
-    ? findRunningCluster(call)
-    : findConnection(backend, name, { prefersSaved }))
+  const connection = await (name === undefined ? findRunningCluster(call) : findConnection(backend, name))
   if (backend.needsKeychain(connection.id))
     terminal.note(
       `Only the app can read the keychain. If ${connection.name} needs a password, open the app first.`,
@@ -77,48 +76,20 @@ export async function selectConnection(
   return connection
 }
 
-/**
- * Returns the cluster of the surrounding `loupe run`, the only local cluster that runs, or else `local`. A cluster that
- * is stopped only for a snapshot counts as running, so that a command never goes to another cluster by bad timing.
- */
-export async function findRunningCluster({
-  backend,
-  terminal,
-  flags,
-}: BackendCall<Record<never, never>>): Promise<ConnectionProfile> {
-  const { client, isApp, localAddress, projects } = backend
+/** Returns the cluster of the surrounding `loupe run`, or else that of `chooseDefaultCluster`. */
+export async function findRunningCluster(
+  call: BackendCall<Record<never, never>>,
+): Promise<ConnectionProfile> {
+  const { backend, terminal, flags } = call
   const run = readRunCluster()
   if (run !== null) {
     // A folder names a cluster only if one runs there. Otherwise, it keeps the command away from the user's data.
     const folder = flags['data-dir'] ?? run.ownHome
-    if (folder === undefined || !localAddress?.bootstrapServers) return attachProject(backend, run)
+    if (folder === undefined || !backend.localAddress?.bootstrapServers)
+      return { ...(await backend.client.connections.attach(toLocalSettings(run.address))), name: run.name }
     terminal.note(`Using the cluster in ${folder}, not ${run.name}.`)
   }
-  const profiles = isApp ? (await client.connections.list({})).filter(({ id }) => isLocalId(id)) : []
-  if (profiles.length <= 1 && projects.length === 0) return findConnection(backend, LOCAL_CONNECTION_ID)
-  const running: (ProjectCluster | { id: string; name: string })[] = [...projects]
-  for (const { id, name } of profiles)
-    if ((await client.localCluster.status({ connectionId: id })).isActive) running.push({ id, name })
-  if (!isApp && localAddress !== null) running.push({ id: LOCAL_CONNECTION_ID, name: 'Local cluster' })
-  const [first, second] = running
-  if (first !== undefined && second === undefined) {
-    terminal.note(`Using ${first.name}, the running local cluster.`)
-    return 'id' in first ? findConnection(backend, first.id) : attachProject(backend, first)
-  }
-  if (second !== undefined && !running.some((each) => 'id' in each && each.id === LOCAL_CONNECTION_ID)) {
-    const sentence = `Several local clusters are running: ${running.map(({ name }) => name).join(', ')}. Choose one with --connection.`
-    // Without the app, `local` is only a guess at an address, which one of the projects may have.
-    if (!isApp) throw new UsageError(sentence)
-    terminal.note(sentence)
-  }
-  return findConnection(backend, LOCAL_CONNECTION_ID)
-}
-
-async function attachProject(
-  { client }: Backend,
-  { name, address }: ProjectCluster,
-): Promise<ConnectionProfile> {
-  return { ...(await client.connections.attach(toLocalSettings(address))), name }
+  return findConnection(backend, await chooseDefaultCluster(call))
 }
 
 /** Adds how to start a server to the error of one that does not answer. Returns any other error as it is. */
@@ -128,12 +99,18 @@ export function addStartHint(
     readonly flags: object
     readonly backend: Pick<Backend, 'isApp' | 'localAddress'>
     readonly connectionId: string
+    readonly connection?: Pick<ConnectionProfile, 'name' | 'projectFolder' | 'isActive'>
   },
 ): unknown {
   if (!(error instanceof AppError) || error.code !== 'not-connected') return error
   const withHint = (hint: string) => error.withMessage(`${error.message.replace(/\.?$/, '.')} ${hint}`)
   if (Reflect.get(call.flags, 'ksql-url') !== undefined)
     return withHint('Start it with `loupe ksql serve --bootstrap HOST:PORT`, or omit --ksql-url.')
+  const { name = '', projectFolder, isActive } = call.connection ?? {}
+  if (projectFolder !== undefined && !isActive)
+    return error.withMessage(
+      `${name} is stopped. Start it with \`loupe cluster\` in ${projectFolder}, or in the app. For another cluster, pass --bootstrap or --connection.`,
+    )
   const isDefaultAddress =
     call.connectionId.startsWith(`${LOCAL_CONNECTION_ID}#`) &&
     !call.backend.isApp &&
@@ -145,25 +122,8 @@ export function addStartHint(
     : error
 }
 
-/**
- * Finds a saved connection by name or id. The local cluster is reachable even if `loupe cluster` runs it.
- * A project of `--keep-data` and the app's cluster of the same Compose file are both named after its folder. The name
- * means the one that runs, unless the command starts, stops or deletes the app's cluster (`prefersSaved`).
- */
-export async function findConnection(
-  backend: Backend,
-  name: string,
-  { prefersSaved = false } = {},
-): Promise<ConnectionProfile> {
-  const [project, namesake] = backend.projects.filter((each) => each.name === name)
-  if (project !== undefined && namesake === undefined) {
-    const { client, isApp } = backend
-    const saved = (await client.connections.list({})).find((each) => each.name === name || each.id === name)
-    if (saved === undefined) return attachProject(backend, project)
-    const mayYield = !prefersSaved && saved.id !== name && isLocalId(saved.id)
-    if (mayYield && !(isApp && (await client.localCluster.status({ connectionId: saved.id })).isActive))
-      return attachProject(backend, project)
-  }
+/** Finds a saved connection by name or id. The local cluster is reachable even if `loupe cluster` runs it. */
+export async function findConnection(backend: Backend, name: string): Promise<ConnectionProfile> {
   const profile = await findSavedConnection(backend, name)
   if (profile.id !== LOCAL_CONNECTION_ID || backend.isApp) return profile
   // The default address is a guess. It can be the forwarded port of a saved connection to production.

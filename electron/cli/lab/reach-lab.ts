@@ -45,10 +45,7 @@ export function reachLab(
   const run = readRunCluster()?.address
   if (run?.lab !== undefined && run.bootstrapServers === bootstrapServers)
     return reachControlPort(run.lab, options)
-  const address =
-    withoutVariant(connectionId) === LOCAL_CONNECTION_ID
-      ? backend.localAddress
-      : backend.projects.find((each) => each.address.bootstrapServers === bootstrapServers)?.address
+  const address = withoutVariant(connectionId) === LOCAL_CONNECTION_ID ? backend.localAddress : null
   if (address?.lab !== undefined) return reachControlPort(address.lab, options)
   const { clients } = backend.client
   const change = { connectionId, confirmation }

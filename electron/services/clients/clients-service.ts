@@ -1,7 +1,6 @@
 /** The `clients` service. It passes calls to the lab of a local cluster, and adds masking and the activity log. */
 
 import type { ApplicationDetail, MessageContent } from '#broker/applications/model/application'
-import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import { hideRecordContent } from '#broker/applications/model/describe-audit'
 import { describeRule } from '#broker/applications/model/describe-fault'
 import { setLabAuditor } from '#broker/launch/cluster-lab'
@@ -13,14 +12,15 @@ import { AppError } from '#contract/errors'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { runLoggedChange } from '../shared/changes/logged-change.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import type { ReachableLab } from '../shared/cluster/reachable-lab.ts'
 import { withFaultErrors } from '../shared/cluster/with-fault-errors.ts'
 import { createAuditor } from '../shared/create-auditor.ts'
 import { listGroupClients } from './list-group-clients.ts'
 
 interface ClientsDependencies {
   readonly access: ClusterAccess
-  /** Returns null unless this process runs the cluster. */
-  readonly findLab: (id: ConnectionId) => ApplicationLab | null
+  /** Returns null unless the cluster is local and has started. */
+  readonly findLab: (id: ConnectionId) => ReachableLab | null
   readonly services: () => Pick<AppServices, 'audit'>
   readonly formatPermissions: (application: Observed<ApplicationDetail>, kind: AclFileKind) => string
 }
@@ -31,7 +31,7 @@ export function createClientsService({
   formatPermissions,
   services,
 }: ClientsDependencies): AppServices['clients'] {
-  const withLab = <Result>(id: ConnectionId, task: (lab: ApplicationLab) => Result | Promise<Result>) =>
+  const withLab = <Result>(id: ConnectionId, task: (lab: ReachableLab) => Result | Promise<Result>) =>
     withFaultErrors(async () => {
       const lab = findLab(id)
       if (lab !== null) return task(lab)
@@ -41,11 +41,11 @@ export function createClientsService({
         'Only Loupe’s built-in brokers can observe applications and inject faults.',
       )
     })
-  const run = (id: ConnectionId, task: (lab: ApplicationLab) => void | Promise<void>) =>
+  const run = (id: ConnectionId, task: (lab: ReachableLab) => void | Promise<void>) =>
     withLab(id, task).then(() => ({}))
   const logged = <Result>(
     { action, ...change }: { connectionId: ConnectionId; action: string; objectName: string },
-    task: (lab: ApplicationLab) => Promise<Result>,
+    task: (lab: ReachableLab) => Promise<Result>,
     describe: (result: Result) => string,
   ) =>
     runLoggedChange<Result>(
@@ -121,12 +121,10 @@ export function createClientsService({
         ({ summary }) => summary,
       ),
     runs: ({ connectionId, client }) =>
-      withLab(connectionId, ({ clients }) =>
-        clients
-          .runs(client)
-          .map((each) =>
-            access.address(connectionId).masking === undefined ? each : hideRecordContent(each),
-          ),
+      withLab(connectionId, async ({ clients }) =>
+        (await clients.runs(client)).map((each) =>
+          access.address(connectionId).masking === undefined ? each : hideRecordContent(each),
+        ),
       ),
     confirmCrash: ({ connectionId }) => run(connectionId, ({ clients }) => clients.confirmCrash()),
     stopRun: ({ connectionId }) => run(connectionId, ({ clients }) => clients.stopRun()),

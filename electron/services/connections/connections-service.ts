@@ -374,7 +374,7 @@ export class Connections implements ClusterAccess {
         const endpoint = this.#findLocal(connectionId)?.host.connectEndpoint ?? null
         return endpoint === null
           ? []
-          : [{ ...endpoint, isBuiltIn: true, appToken: this.#options.secrets.connectToken }]
+          : [{ appToken: this.#options.secrets.connectToken, ...endpoint, isBuiltIn: true }]
       }
       this.#throwIfDisconnected(connectionId)
       const cache: Pick<OpenClient, 'connect'> = this.#openClients.get(connectionId) ?? {}

@@ -4,7 +4,6 @@ import type { Clock } from '#broker/base/clock'
 import type { Logger } from '#broker/base/logger'
 import type { HttpEndpoint } from '#broker/http/http-client'
 import { type ConnectionProfile, type ConnectionState, NO_CONNECTION_SECURITY } from '#contract/connections'
-import { MAX_LOCAL_CLUSTERS } from '#contract/local-cluster'
 import type { MaskingRules } from '#contract/settings'
 import type { ConnectionId } from '#contract/values'
 import type { ProfileStore } from '../../store/profile-store.ts'
@@ -85,17 +84,28 @@ export function createConnectedState(
   }
 }
 
-export function toLocalProfile({ id, name, slot, host }: LocalConnection): ConnectionProfile {
+const COLOR_COUNT = 9
+
+export function toLocalProfile({
+  id,
+  name,
+  slot,
+  projectFolder,
+  isActive,
+  host,
+}: LocalConnection): ConnectionProfile {
   return {
     id,
     name,
     kind: 'local',
     bootstrapServers: host.bootstrapServers,
-    color: slot % MAX_LOCAL_CLUSTERS,
+    color: slot % COLOR_COUNT,
     environment: 'development',
     guard: 'open',
     schemaRegistry: host.registryEndpoint?.url ?? null,
     securityFolder: host.securityFolder,
+    isActive,
+    ...(projectFolder !== undefined && { projectFolder }),
     security: NO_CONNECTION_SECURITY,
     savedSecrets: [],
   }

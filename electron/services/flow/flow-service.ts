@@ -5,7 +5,6 @@
  * the map out in a web worker.
  */
 
-import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { toFailureCaveat } from '#contract/caveat'
@@ -14,6 +13,7 @@ import type { PayloadFormats } from '#contract/payload-formats'
 import { isPlumbing } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
 import { toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import type { ReachableLab } from '../shared/cluster/reachable-lab.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { SlowSources } from '../shared/runtime/slow-sources.ts'
@@ -39,7 +39,7 @@ export interface FlowDependencies {
     AppServices,
     'connect' | 'mirror' | 'ksql' | 'topics' | 'health' | 'transactions'
   >
-  readonly findLab: (connectionId: ConnectionId) => ApplicationLab | null
+  readonly findLab: (connectionId: ConnectionId) => ReachableLab | null
   readonly readTraffic: (
     connectionId: ConnectionId,
     signal: AbortSignal,

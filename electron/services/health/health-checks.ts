@@ -1,6 +1,5 @@
 /** What each feature contributes to the health of a cluster. A new feature adds a check to `HEALTH_CHECKS`. */
 
-import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { HOUR_MS } from '#broker/base/units'
@@ -18,6 +17,7 @@ import {
 } from '#contract/logic/health/workload-problems'
 import { formatRate } from '#contract/logic/text/format-bytes'
 import { type ConnectionId, isLocalId } from '#contract/values'
+import type { ReachableLab } from '../shared/cluster/reachable-lab.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'
 import { findRunningServices, type ServiceSources } from '../shared/owners/running-services.ts'
@@ -36,7 +36,7 @@ export interface HealthSources extends ServiceSources {
   /** False in a command that runs without the app. */
   readonly hasSamples: boolean
 
-  readonly findLab: (id: ConnectionId) => ApplicationLab | null
+  readonly findLab: (id: ConnectionId) => ReachableLab | null
   readonly readTraffic: (id: ConnectionId, signal: AbortSignal) => Promise<Traffic>
   readonly readBalanceRun: (id: ConnectionId, signal: AbortSignal) => Promise<BalanceRun | null>
   /** Returns why groups are missing from the latest sample of a remote cluster. */

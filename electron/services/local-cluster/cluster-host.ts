@@ -13,9 +13,6 @@ import {
   isCutOffFromQuorum,
   type KafkaRelease,
   type LocalCluster,
-  type PasswordStore,
-  type PortChange,
-  SHORT_INTERVAL_CONFIGS,
 } from '#broker'
 import { Listeners } from '#broker/base/listeners'
 import { describeError } from '#broker/base/logger'
@@ -29,33 +26,35 @@ import type { PortClash, PortOwner } from '#contract/local-cluster'
 import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
 import type { Deployment } from '../shared/compose-files/read-deployment.ts'
 import { ClusterRest, type RestOptions } from './cluster-rest.ts'
-import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
-import { followComposeFile, readComposePorts, withPortAdvice } from './compose-cluster.ts'
 import { HostedDemo, type HostedDemoOptions } from './hosted-demo.ts'
 import { HostedServices, type HostedServicesOptions } from './hosted-services.ts'
 import { type KeptPorts, listFilePorts, listPortUses } from './kept-ports.ts'
 import { NodeActions } from './node-actions.ts'
+import { type HostedClusterOptions, openHostedCluster } from './open-hosted-cluster.ts'
 import { planContainers } from './plan-containers.ts'
 import { findPortClash, type WantedPorts } from './port-clash.ts'
+import { readProjectPorts, withPortAdvice } from './project-files.ts'
 import { TrafficLog } from './traffic.ts'
 import { withClusterErrors } from './with-cluster-errors.ts'
 
-export interface ClusterHostOptions extends HostedDemoOptions, HostedServicesOptions, RestOptions {
-  readonly dataDirectory: string
-  readonly isEphemeral: boolean
-  /** Read at each start. */
-  readonly settings: ClusterSettingsStore
-  /** If true, the start fails if a port is in use. Default: the cluster moves to higher ports. */
-  readonly isPortStrict?: boolean
+export interface ClusterHostOptions
+  extends HostedClusterOptions,
+    HostedDemoOptions,
+    HostedServicesOptions,
+    RestOptions {
   /** Default: the cluster selects its ports anew at each start. */
   readonly keptPorts?: KeptPorts
   /** The other running clusters of Loupe, with their open ports. */
   readonly listPortOwners?: () => readonly PortOwner[]
-  readonly onPortsChanged?: ((portChange: PortChange) => void) | undefined
-  readonly passwordStore?: PasswordStore
-  /** Returns the static broker configs. */
-  readonly readConfigs?: () => Readonly<Record<string, string>>
+  /** Runs a task while the process that runs this cluster, if there is one, leaves its data alone. */
+  readonly borrowData?: (isReplacing: boolean, task: () => Promise<void>) => Promise<void>
+}
+
+interface StartKind {
+  readonly mayMove?: boolean
+  /** True after a snapshot or a changed setting. The init steps of a project then do not run, because they can delete data. */
+  readonly isRestart?: boolean
 }
 
 export class ClusterHost {
@@ -143,6 +142,10 @@ export class ClusterHost {
     }))
   }
 
+  get runningServices(): ('connect' | 'ksql')[] {
+    return (['connect', 'ksql'] as const).filter((name) => this.services.isThreadRunning(name))
+  }
+
   get latestStall(): ClusterStall | null {
     return this.#cluster?.stalls.latest ?? null
   }
@@ -161,11 +164,6 @@ export class ClusterHost {
     const cluster = this.#cluster
     if (cluster === null || cluster.readyMs === null || cluster.state === 'stopped') return ''
     return cluster.bootstrapServers
-  }
-
-  /** URL of the schema registry; null while it is not running. */
-  get schemaRegistry(): string | null {
-    return this.services.running?.urls.schemaRegistry ?? null
   }
 
   /**
@@ -214,7 +212,7 @@ export class ClusterHost {
 
   /** Reads the Compose file again. The status shows the result. @throws AppError with code `invalid-input`. */
   async checkPorts(): Promise<PortClash | undefined> {
-    return this.#checkPorts(await readComposePorts(this.#options.settings.read()))
+    return this.#checkPorts(await readProjectPorts(this.#options.settings.read()))
   }
 
   #checkPorts(filePorts: readonly number[], brokerCount?: number): PortClash | undefined {
@@ -244,13 +242,19 @@ export class ClusterHost {
     return this.#options.keptPorts?.store(running, givenUp) ?? null
   }
 
+  /** See `LocalClusterStatus.isActive`. */
+  get isActive(): boolean {
+    const state = this.#cluster?.state ?? 'stopped'
+    return this.#operationCount > 0 || (state !== 'stopped' && state !== 'failed')
+  }
+
   status(): HostStatus {
     const status = this.#readStatus()
     const isDown = status.state === 'stopped' || status.state === 'failed'
     const portClash = this.#findPortClash()
     return {
       ...status,
-      isActive: !isDown || this.#operationCount > 0,
+      isActive: this.isActive,
       ...(portClash && { portClash }),
       ...(!isDown && this.#portNotice !== undefined && { portNotice: this.#portNotice }),
     }
@@ -286,7 +290,9 @@ export class ClusterHost {
    * it, if another cluster has them. @throws AppError with code `cluster-error`.
    */
   start(brokerCount?: number, { mayMove = false } = {}): Promise<void> {
-    return this.#enqueue(() => this.#start(brokerCount ?? this.#options.settings.read().brokerCount, mayMove))
+    return this.#enqueue(() =>
+      this.#start(brokerCount ?? this.#options.settings.read().brokerCount, { mayMove }),
+    )
   }
 
   /** Like `start` with `mayMove`, but no node starts before `whenAllowed` resolves. Until then, the cluster counts as starting. */
@@ -294,7 +300,7 @@ export class ClusterHost {
     const operation = this.#enqueue(async () => {
       try {
         await whenAllowed
-        if (!this.#isDisposed) await this.#start(this.#options.settings.read().brokerCount, true)
+        if (!this.#isDisposed) await this.#start(this.#options.settings.read().brokerCount, { mayMove: true })
       } finally {
         this.pendingStart = null
       }
@@ -303,7 +309,7 @@ export class ClusterHost {
     return operation
   }
 
-  async #start(brokerCount: number, mayMove = false): Promise<void> {
+  async #start(brokerCount: number, kind: StartKind): Promise<void> {
     this.#error = null
     const { port, kafkaVersion, containerBindHost } = this.#options.settings.read()
     if (this.#cluster?.state === 'stopped') {
@@ -313,7 +319,7 @@ export class ClusterHost {
       if (!isSame || containerBindHost !== null || this.#deployment !== undefined) await this.#closeCluster()
     }
     this.#cluster ??= await this.#openCluster(brokerCount)
-    await this.#startAll(this.#cluster, mayMove)
+    await this.#startAll(this.#cluster, kind)
     this.demo.start()
   }
 
@@ -325,9 +331,9 @@ export class ClusterHost {
     access: 'read' | 'configure' | 'replace',
     task: (cluster: LocalCluster) => Promise<void>,
   ): Promise<void> {
+    const { settings, borrowData = (_, use) => use() } = this.#options
     let result = Promise.resolve()
-    await this.#enqueue(async () => {
-      const { settings } = this.#options
+    const useData = async () => {
       const cluster = this.#cluster ?? (await this.#openCluster(settings.read().brokerCount))
       this.#cluster = cluster
       const wasRunning = cluster.state !== 'stopped'
@@ -338,11 +344,35 @@ export class ClusterHost {
       await result.catch(() => {}) // returned below, because it is no failure of the cluster
       this.#isDataInUse = false
       if (access === 'replace') this.#dataId = randomUUID()
-      if (access !== 'read') await this.#closeCluster()
+      if (access !== 'read' || this.#isShared) await this.#closeCluster()
       if (wasRunning && !this.#isDisposed)
-        await this.#start(access === 'replace' ? settings.read().brokerCount : cluster.options.brokerCount)
-    })
+        await this.#start(access === 'replace' ? settings.read().brokerCount : cluster.options.brokerCount, {
+          isRestart: true,
+        })
+    }
+    await this.#enqueue(() => borrowData(access === 'replace', useData))
     return result
+  }
+
+  /** Stops the cluster and unlocks its data for another process. Starts the cluster again when `task` has ended. */
+  lend(isReplacing: boolean, task: () => Promise<void>): Promise<void> {
+    return this.#enqueue(async () => {
+      await this.#closeCluster()
+      this.#notify()
+      await task()
+      if (isReplacing) this.#dataId = randomUUID()
+      if (!this.#isDisposed) await this.#start(this.#options.settings.read().brokerCount, { isRestart: true })
+    })
+  }
+
+  /** Tells the caches that another process has run the cluster, and may have replaced its data. */
+  forgetData(): void {
+    this.#dataId = randomUUID()
+  }
+
+  /** The app and `loupe cluster` take turns to run the cluster of a project, so it is locked only while it runs. */
+  get #isShared(): boolean {
+    return this.#options.settings.read().project !== undefined
   }
 
   /** @throws AppError with code `cluster-error`. */
@@ -350,8 +380,9 @@ export class ClusterHost {
     return this.#enqueue(async () => {
       this.#error = null
       this.#blockedPorts = null
+      this.#report = undefined
       await this.#stopDemoAndServices()
-      await this.#cluster?.stop()
+      await (this.#isShared ? this.#closeCluster() : this.#cluster?.stop())
     })
   }
 
@@ -389,11 +420,12 @@ export class ClusterHost {
 
   async #reopen(): Promise<void> {
     const brokerCount = this.#cluster?.options.brokerCount ?? this.#options.settings.read().brokerCount
+    const wasRunning = this.bootstrapServers !== ''
     this.#error = null
     await this.#closeCluster()
     this.#notify() // makes listeners close the clients that use the old credentials
     this.#cluster = await this.#openCluster(brokerCount)
-    await this.#startAll(this.#cluster)
+    await this.#startAll(this.#cluster, { isRestart: wasRunning })
     this.demo.start()
   }
 
@@ -406,7 +438,7 @@ export class ClusterHost {
       await cluster.stop()
       cluster.directory.clear()
       this.#dataId = randomUUID()
-      await this.#startAll(cluster)
+      await this.#startAll(cluster, {})
       this.demo.start()
     })
   }
@@ -439,37 +471,9 @@ export class ClusterHost {
   }
 
   async #openCluster(brokerCount: number): Promise<LocalCluster> {
-    const { port, isSecured, containerBindHost, racks } = this.#options.settings.read()
-    this.#containerProblem = null
-    // The address of a bridge is missing while Docker is not running. The cluster is still useful without it.
-    const containers =
-      containerBindHost !== null &&
-      (await planContainers(containerBindHost, { port, brokerCount }).catch((error: Error) => {
-        this.#containerProblem = error.message
-        return false
-      }))
-    const deployment = await followComposeFile(this.#options.settings, containers ? containerBindHost : null)
+    const { cluster, deployment, containerProblem } = await openHostedCluster(this.#options, brokerCount)
+    this.#containerProblem = containerProblem ?? null
     this.#deployment = deployment
-    this.#report = undefined
-    const { openLocalCluster } = (await import('./cluster-engine.ts')).clusterEngine
-    const cluster = openLocalCluster({
-      brokers: deployment?.brokers ?? brokerCount,
-      port,
-      isPortStrict: this.#options.isPortStrict ?? false,
-      release: this.#options.settings.read().kafkaVersion,
-      onPortsChanged: this.#options.onPortsChanged,
-      dataDir: this.#options.dataDirectory,
-      ephemeral: this.#options.isEphemeral,
-      profile: 'kafka',
-      reportsKills: true,
-      keepRequests: true,
-      racks: racks.length > 0 ? racks : deployment?.racks,
-      configs: { ...(deployment?.configs ?? SHORT_INTERVAL_CONFIGS), ...this.#options.readConfigs?.() },
-      security: isSecured ? 'sasl_ssl' : deployment?.security,
-      containers: deployment === undefined && containers,
-      deployment,
-      passwordStore: this.#options.passwordStore,
-    })
     cluster.onChange(() => {
       this.rest.wake()
       this.#notify()
@@ -477,9 +481,9 @@ export class ClusterHost {
     return cluster
   }
 
-  async #startAll(cluster: LocalCluster, mayMove = false): Promise<void> {
+  async #startAll(cluster: LocalCluster, { mayMove = false, isRestart = false }: StartKind): Promise<void> {
     const isFullStart = cluster.state === 'stopped' || cluster.state === 'failed'
-    const { keptPorts } = this.#options
+    const { keptPorts, run } = this.#options
     const clash = isFullStart
       ? this.#checkPorts(listFilePorts(this.#deployment), cluster.options.brokerCount)
       : undefined
@@ -508,12 +512,17 @@ export class ClusterHost {
       clash?.owners.flatMap(({ ports }) => ports),
     )
     if (isFullStart) this.#portNotice = [clash?.message, moved].filter(Boolean).join(' ') || undefined
-    if (this.#deployment === undefined || (!isFullStart && this.#report !== undefined)) return
+    const deployment = this.#deployment
+    if (deployment === undefined || (!isFullStart && this.#report !== undefined)) return
+    const services = this.services.running
     const { finishDeployment } = await import('../shared/compose-files/finish-deployment.ts')
-    this.#report = await finishDeployment(cluster, this.services.running, this.#deployment, { isInApp: true })
+    if (!isRestart || this.#report === undefined)
+      this.#report = await finishDeployment(cluster, services, deployment, { isInApp: run === undefined })
+    await run?.afterStart({ cluster, services, deployment, report: this.#report, isRestart })
   }
 
   async #stopDemoAndServices(): Promise<void> {
+    await this.#options.run?.beforeStop()
     await this.demo.stop()
     await this.services.stop()
   }

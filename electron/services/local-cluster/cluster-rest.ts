@@ -27,11 +27,13 @@ const QUIET_CLIENT_IDS: readonly string[] = [
 export interface RestOptions {
   readonly clock: Clock
   /** Without it, the cluster never rests. */
-  readonly rest?: {
-    /** True while a window is visible, a job runs, or the user has alerts of their own. */
-    readonly isNeeded: () => boolean
-    readonly client: () => Pick<KafkaClient, 'admin'>
-  }
+  readonly rest?:
+    | {
+        /** True while a window is visible, a job runs, or the user has alerts of their own. */
+        readonly isNeeded: () => boolean
+        readonly client: () => Pick<KafkaClient, 'admin'>
+      }
+    | undefined
 }
 
 export class ClusterRest {

@@ -5,12 +5,13 @@ import {
   containerAddressesOf,
   type KsqlOptions,
   type LocalCluster,
+  type RestProxyOptions,
   type ServiceName,
 } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { Deployment } from '../shared/compose-files/read-deployment.ts'
-import { withPortAdvice } from './compose-cluster.ts'
 import type { KeptPorts } from './kept-ports.ts'
+import { withPortAdvice } from './project-files.ts'
 
 export interface HostedServicesOptions {
   readonly logger: Logger
@@ -20,6 +21,9 @@ export interface HostedServicesOptions {
   readonly serviceNames?: readonly ServiceName[]
   readonly connect?: ConnectOptions
   readonly ksql?: KsqlOptions
+  readonly restProxy?: RestProxyOptions | undefined
+  /** Default: the error is logged. */
+  readonly onServiceError?: (error: string) => void
 }
 
 export class HostedServices {
@@ -63,7 +67,9 @@ export class HostedServices {
     ports: KeptPorts | undefined,
   ): Promise<void> {
     const { serviceNames: names = [], connect, ksql, logger, servicePortOffset: portOffset } = this.#options
-    const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
+    const {
+      onServiceError: onError = (error) => logger.error('a service of the local cluster failed', { error }),
+    } = this.#options
 
     try {
       const { startServices } = (await import('./cluster-engine.ts')).clusterEngine
@@ -71,6 +77,7 @@ export class HostedServices {
         names,
         connect: { ...deployment?.connect, ...connect },
         ksql: { ...deployment?.ksql, ...ksql },
+        restProxy: this.#options.restProxy,
         deployment,
         port: null,
         portOffset,

@@ -5,6 +5,7 @@
  * first one.
  */
 
+import path from 'node:path'
 import type { LocalCluster } from '#broker'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
@@ -12,10 +13,13 @@ import { AppError } from '#contract/errors'
 import { type LogLine, MAX_TRAFFIC_RANGE_MS } from '#contract/local-cluster'
 import { isDemoClient } from '#contract/logic/demo-shop'
 import type { ConnectionId } from '#contract/values'
+import { resolvePath } from '../shared/compose-files/local-files.ts'
 import { watchEvents, watchValue } from '../shared/runtime/watch.ts'
 import type { ClusterHost } from './cluster-host.ts'
-import { requireOwnSetting } from './compose-cluster.ts'
+import { forwardToTerminal } from './forward-to-terminal.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
+import { openProject } from './open-project.ts'
+import { requireOwnSetting } from './project-files.ts'
 import { createSetRemoteTier, type RemoteTierDependencies } from './remote-tier.ts'
 import { createSnapshotMethods, type SnapshotDependencies } from './snapshot-methods.ts'
 import { TRAFFIC_STEP_MS } from './traffic.ts'
@@ -49,9 +53,10 @@ export function createLocalClusterService(
       await clusters.get(input.connectionId).host.waitForTurn(signal)
       return method(input)
     }
-  return {
+  const service: AppServices['localCluster'] = {
     ...createSnapshotMethods(clusters, dependencies),
     status: onCluster(() => {}),
+    checkPorts: onCluster((cluster) => clusters.checkPorts(cluster)),
     watch: (_input, { signal }) =>
       watchValue(
         () => clusters.list().map((cluster) => clusters.statusOf(cluster)),
@@ -59,6 +64,20 @@ export function createLocalClusterService(
         signal,
       ),
     create: async (input) => clusters.statusOf(await clusters.create(input)),
+    openProject: async ({ path: file, name }) => {
+      if (!path.isAbsolute(file) && !file.startsWith('~'))
+        throw new AppError(
+          'invalid-input',
+          `Enter the full path of ${file}, starting from the root or from ~.`,
+        )
+      const { cluster, isNew } = await openProject(clusters, {
+        kind: 'compose',
+        paths: [resolvePath('/', file)],
+        name,
+      })
+      await clusters.checkPorts(cluster)
+      return { ...clusters.statusOf(cluster), isNew }
+    },
     configure: onCluster((cluster, { connectionId: _id, ...change }) => clusters.configure(cluster, change)),
     remove: async ({ connectionId, confirmation }) => {
       const cluster = clusters.get(connectionId)
@@ -121,6 +140,7 @@ export function createLocalClusterService(
       yield* readLogs(clusters.get(connectionId).host, nodeId, signal)
     },
   }
+  return forwardToTerminal(service, clusters)
 }
 
 function requireConfirmation(confirmation: string, expected: string | undefined, what: string): void {

@@ -1,11 +1,11 @@
 /**
  * The local clusters of the app: `local`, which always exists, and those that the user adds. The id of a cluster is also
- * the id of its connection.
+ * the id of its connection. The cluster of a project runs either in the app or in `loupe cluster`. Each of these
+ * processes, and each command, has its own instance, and `refresh` reads what the others have changed.
  */
 
 import { randomBytes } from 'node:crypto'
 import { findPortRange, type KafkaClient, labOf } from '#broker'
-import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import type { Clock } from '#broker/base/clock'
 import { Listeners } from '#broker/base/listeners'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -17,19 +17,25 @@ import {
   type NewLocalCluster,
   type PortChoice,
   type PortOwner,
+  type Project,
 } from '#contract/local-cluster'
 import { DEFAULT_REMOTE_TIER } from '#contract/remote-tier'
 import { ConnectionId, LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
 import type { ClusterStateStore } from '../../store/cluster-state.ts'
 import type { JsonStore } from '../../store/json-store.ts'
 import type { LocalClusterStore, StoredCluster } from '../../store/local-cluster-store.ts'
+import { findKeptData, migrateKeptData } from '../../store/migrate-kept-data.ts'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
+import type { ReachableLab } from '../shared/cluster/reachable-lab.ts'
 import type { ClusterHost, ClusterHostOptions } from './cluster-host.ts'
 import { type ClusterSettingsStore, checkSettings, findHeldPort, sharePorts } from './cluster-settings.ts'
-import { readComposeSettings, requireOwnSetting } from './compose-cluster.ts'
 import { KeptPorts } from './kept-ports.ts'
+import { requireOwnSetting } from './project-files.ts'
 import { countOutOfSync, RollingRestartManager } from './rolling-restart.ts'
 import { SnapshotFolder } from './snapshot-folder.ts'
+import type { HostFacts } from './terminal-files.ts'
+import { reachTerminalLab } from './terminal-lab.ts'
+import { TerminalLink, type TerminalLinkOptions } from './terminal-link.ts'
 
 /** The default ports of an added cluster and of its services are this far above those of the previous one. */
 const PORTS_PER_SLOT = 100
@@ -40,7 +46,12 @@ export interface ManagedCluster {
   readonly settings: ClusterSettingsStore
   readonly state: ClusterStateStore
   readonly ports: KeptPorts
+  /** Stays stopped while another process runs the cluster. */
   readonly host: ClusterHost
+  /** Null for the cluster `local`. */
+  readonly terminal: TerminalLink | null
+  /** Those of the host, or of the other process that runs the cluster. */
+  readonly facts: HostFacts
   readonly rollingRestarts: RollingRestartManager
   readonly snapshots: SnapshotFolder
   /** Null for the cluster `local`. */
@@ -51,16 +62,26 @@ export interface ManagedCluster {
 /** The options of a host that differ between clusters. */
 export type HostPlace = Pick<
   ClusterHostOptions,
-  'settings' | 'dataDirectory' | 'isPortStrict' | 'servicePortOffset' | 'keptPorts' | 'listPortOwners'
->
+  | 'settings'
+  | 'dataDirectory'
+  | 'isPortStrict'
+  | 'servicePortOffset'
+  | 'keptPorts'
+  | 'listPortOwners'
+  | 'borrowData'
+> & { readonly servicesDirectory?: string | undefined }
 
 export interface LocalClustersOptions {
   readonly clock: Clock
   readonly logger: Logger
+  readonly dataDirectory: string
   readonly store: LocalClusterStore
+  readonly terminals: TerminalLinkOptions
+  /** False in `loupe cluster`, whose cluster must not start with the app afterwards. */
+  readonly isApp: boolean
   readonly defaultCluster: Pick<HostPlace, 'settings' | 'dataDirectory'>
   readonly createHost: (id: ConnectionId, place: HostPlace) => ClusterHost
-  /** The clusters that `loupe cluster` runs with the app's data directory. */
+  /** The clusters that the app runs, if this process is not the app. */
   readonly listOutsideOwners: () => readonly PortOwner[]
   readonly connections: () => {
     client(id: ConnectionId): KafkaClient
@@ -79,6 +100,25 @@ export class LocalClusters {
     this.#options = options
     this.#add(LOCAL_CONNECTION_ID, null)
     for (const id of options.store.listIds()) this.#add(id, options.store.open(id))
+    for (const { terminal } of this.list()) terminal?.refresh()
+  }
+
+  /** Reads the clusters that other processes have added, changed, started or stopped. */
+  refresh(): void {
+    if (this.#isDisposed) return
+    const { store } = this.#options
+    for (const id of store.listIds()) {
+      const known = this.find(id)
+      const before = JSON.stringify(known?.file?.value)
+      const cluster = known ?? this.#add(id, store.open(id))
+      // The memory of a running host can be newer than its files, if the disk is full.
+      if (cluster.host.bootstrapServers === '') {
+        cluster.file?.reload()
+        cluster.state.reload()
+      }
+      cluster.terminal?.refresh()
+      if (JSON.stringify(cluster.file?.value) !== before) this.notify(id)
+    }
   }
 
   /** `local` comes first. */
@@ -90,10 +130,11 @@ export class LocalClusters {
     return this.#clusters.get(id)
   }
 
-  /** Returns null for a remote connection, and for a cluster that has not started in this process. */
-  readonly findLab = (id: ConnectionId): ApplicationLab | null => {
-    const cluster = this.find(withoutVariant(id))?.host.cluster
-    return cluster ? labOf(cluster) : null
+  /** Returns null for a remote connection, and for a cluster that has not started. */
+  readonly findLab = (id: ConnectionId): ReachableLab | null => {
+    const { host, terminal } = this.find(withoutVariant(id)) ?? {}
+    if (terminal?.address) return reachTerminalLab(terminal)
+    return host?.cluster ? labOf(host.cluster) : null
   }
 
   /** @throws AppError with code `not-found`. */
@@ -110,7 +151,17 @@ export class LocalClusters {
   }
 
   listConnections(): LocalConnection[] {
-    return this.list().map(({ id, slot, settings, host }) => ({ id, slot, name: settings.read().name, host }))
+    return this.list().map(({ id, slot, settings, host, facts }) => {
+      const { name, project } = settings.read()
+      return {
+        id,
+        slot,
+        name,
+        projectFolder: project?.folder,
+        isActive: facts !== host || host.isActive,
+        host: facts,
+      }
+    })
   }
 
   statusOf({
@@ -118,9 +169,23 @@ export class LocalClusters {
     settings,
     state,
     host,
+    terminal,
     rollingRestarts,
     snapshotJobId,
   }: ManagedCluster): LocalClusterStatus {
+    if (terminal?.address) {
+      const { pid: terminalPid, facts } = terminal.address
+      const { bootstrapServers } = facts
+      const status = terminal.status ?? {
+        ...host.status(),
+        state: bootstrapServers === '' ? 'starting' : 'running',
+        bootstrapServers,
+        rollingRestart: null,
+      }
+      const dataVersion = host.dataVersion + (terminal.status?.dataVersion ?? 0)
+      const own = { connectionId: id, settings: settings.read(), snapshotJobId, dataVersion }
+      return { ...status, ...own, terminalPid, isActive: true }
+    }
     const rollingRestart = rollingRestarts.latestRestart
     const status = host.status()
     // A cluster that ran has lost its ports, so its applications can reach other data.
@@ -139,6 +204,15 @@ export class LocalClusters {
     }
   }
 
+  /** True if any process runs the cluster, or has stopped it only for an operation. */
+  isActive(cluster: ManagedCluster): boolean {
+    return (
+      cluster.host.isActive ||
+      Boolean(cluster.terminal?.address) ||
+      this.#options.listOutsideOwners().some(({ connectionId }) => connectionId === cluster.id)
+    )
+  }
+
   /** Calls the listener when a cluster is added or removed, and when its status changes. */
   readonly onChange = this.#listeners.add
 
@@ -148,14 +222,42 @@ export class LocalClusters {
 
   /** Adds a stopped cluster. @throws AppError with code `invalid-input`. */
   async create({ port, ...input }: NewLocalCluster): Promise<ManagedCluster> {
-    const settings = {
-      ...input,
-      port: port ?? (await this.#findPort(input.brokerCount)),
-      containerBindHost: null,
-      racks: [],
-      remoteTier: DEFAULT_REMOTE_TIER,
-      ...(input.composeFile !== undefined && (await readComposeSettings(input.composeFile))),
-    }
+    const settings = { ...input, port: port ?? (await this.#findPort(input.brokerCount)) }
+    const cluster = await this.whileLocked(() => this.add(settings))
+    await this.checkPorts(cluster)
+    return cluster
+  }
+
+  /** Shows in the status whether another cluster has the ports. */
+  async checkPorts(cluster: ManagedCluster): Promise<void> {
+    const { id, host } = cluster
+    if (!this.isActive(cluster)) await host.checkPorts().catch(() => {}) // the start reports a file that has changed meanwhile
+    this.notify(id)
+  }
+
+  /** Runs `task` with the current clusters, while no other process adds one. */
+  whileLocked<Result>(task: () => Result): Promise<Result> {
+    return this.#options.store.whileLocked(() => {
+      this.refresh()
+      return task()
+    })
+  }
+
+  /** @throws AppError if `--keep-data` of an older version has data for the project that cannot be moved now. */
+  async requireMigrated(project: Project): Promise<void> {
+    const { dataDirectory } = this.#options
+    await migrateKeptData(dataDirectory, this.#options)
+    const folder = findKeptData(dataDirectory, project)
+    if (folder !== undefined)
+      throw new AppError(
+        'cluster-error',
+        `The data of this project is in ${folder}, and cannot be moved. Stop the older version of Loupe if it still uses that folder, and check that the folder can be written.`,
+      )
+  }
+
+  /** Call it inside `whileLocked`. @throws AppError with code `invalid-input`. */
+  add(given: Omit<LocalClusterSettings, 'containerBindHost' | 'racks' | 'remoteTier'>): ManagedCluster {
+    const settings = { ...given, containerBindHost: null, racks: [], remoteTier: DEFAULT_REMOTE_TIER }
     const slot = this.requireSlot()
     this.#check(settings, null)
     const id = ConnectionId.parse(`${LOCAL_CONNECTION_ID}-${randomBytes(4).toString('hex')}`)
@@ -167,7 +269,6 @@ export class LocalClusters {
       throw error
     }
     const cluster = this.#add(id, file)
-    await cluster.host.checkPorts().catch(() => {}) // the start reports a file that has changed meanwhile
     this.notify(id)
     return cluster
   }
@@ -187,9 +288,10 @@ export class LocalClusters {
   }
 
   /** Stops a cluster, and deletes its data and snapshots. @throws AppError with code `invalid-input` for `local`. */
-  async remove({ id, file, host, rollingRestarts }: ManagedCluster): Promise<void> {
+  async remove({ id, file, host, terminal, rollingRestarts }: ManagedCluster): Promise<void> {
     if (file === null) throw new AppError('invalid-input', 'This cluster cannot be deleted, only its data.')
     const { store } = this.#options
+    await terminal?.stop()
     rollingRestarts.dispose()
     await host.dispose()
     try {
@@ -221,20 +323,21 @@ export class LocalClusters {
   }
 
   /** The cluster stays stopped, also at the next start of the app. @throws AppError with code `cluster-error`. */
-  async stop({ id, host, state, rollingRestarts }: ManagedCluster): Promise<void> {
+  async stop({ id, host, terminal, state, rollingRestarts }: ManagedCluster): Promise<void> {
     rollingRestarts.cancel()
+    await terminal?.stop()
     await host.stop()
     state.update({ startsWithApp: false })
     this.notify(id)
   }
 
-  /** The running clusters of the app. */
+  /** The clusters that this process or a `loupe cluster` runs. */
   listPortOwners(): PortOwner[] {
     return this.list()
-      .map(({ id, settings, host }) => ({
+      .map(({ id, settings, facts }) => ({
         connectionId: id,
         name: settings.read().name,
-        ports: host.openPorts,
+        ports: facts.openPorts,
       }))
       .filter(({ ports }) => ports.length > 0)
   }
@@ -252,8 +355,8 @@ export class LocalClusters {
     // Those that were up come first, so that each port serves the same data as before.
     const rankOf = ({ state }: ManagedCluster) => (state.read().wasUp ? 0 : 1)
     let previous = whenAllowed
-    for (const { id, state, host } of this.list().sort((a, b) => rankOf(a) - rankOf(b)))
-      if (!this.#isDisposed && state.read().startsWithApp)
+    for (const { id, state, host, terminal } of this.list().sort((a, b) => rankOf(a) - rankOf(b)))
+      if (!this.#isDisposed && state.read().startsWithApp && !terminal?.address)
         previous = host.startAfter(previous).catch((error: unknown) => {
           state.update({ wasUp: false })
           this.#options.logger.error('the local cluster did not start', { id, error: describeError(error) })
@@ -275,7 +378,7 @@ export class LocalClusters {
   async dispose(): Promise<void> {
     this.#isDisposed = true
     for (const { rollingRestarts } of this.list()) rollingRestarts.dispose()
-    await Promise.all(this.list().map(({ host }) => host.dispose())) // at most `MAX_LOCAL_CLUSTERS`
+    await Promise.all(this.list().map(({ host, terminal }) => host.dispose().then(() => terminal?.close()))) // at most `MAX_LOCAL_CLUSTERS`
   }
 
   #add(id: ConnectionId, file: ManagedCluster['file']): ManagedCluster {
@@ -287,10 +390,15 @@ export class LocalClusters {
         : {
             settings: {
               read: () => file.value.settings,
-              update: (change) =>
-                file.save({ ...file.value, settings: { ...file.value.settings, ...change } }),
+              update: (change) => {
+                if (file.value.settings.project !== undefined) file.reload()
+                const settings = { ...file.value.settings, ...change }
+                if (JSON.stringify(settings) !== JSON.stringify(file.value.settings))
+                  file.save({ ...file.value, settings })
+              },
             },
             dataDirectory: store.folderOf(id, 'data'),
+            servicesDirectory: file.value.servicesDirectory,
             isPortStrict: true,
             servicePortOffset: slot * PORTS_PER_SLOT,
           }
@@ -300,13 +408,24 @@ export class LocalClusters {
       readRequestedPort: () => place.settings.read().port,
       listReserved: () => this.list().flatMap((each) => Object.values(each.ports.all)),
     })
-    const host = createHost(id, {
+    const terminal =
+      file &&
+      new TerminalLink(id, this.#options.terminals, ({ hasEnded }) => {
+        if (hasEnded) {
+          host.forgetData()
+          state.reload()
+        }
+        this.notify(id)
+      })
+    const host: ClusterHost = createHost(id, {
       ...place,
+      ...(terminal && { borrowData: (isReplacing, task) => terminal.borrowData(isReplacing, task) }),
       keptPorts: ports,
-      listPortOwners: () => [
-        ...this.listPortOwners().filter(({ connectionId }) => connectionId !== id),
-        ...this.#options.listOutsideOwners(),
-      ],
+      listPortOwners: () =>
+        [...this.listPortOwners(), ...this.#options.listOutsideOwners()].filter(
+          ({ connectionId }, index, all) =>
+            connectionId !== id && all.findIndex((each) => each.connectionId === connectionId) === index,
+        ),
     })
     const rollingRestarts = new RollingRestartManager({
       clock,
@@ -322,7 +441,7 @@ export class LocalClusters {
     let hadAddress = false
     host.onChange(() => {
       const isUp = host.bootstrapServers !== ''
-      if (isUp !== hadAddress && !this.#isDisposed)
+      if (isUp !== hadAddress && !this.#isDisposed && this.#options.isApp)
         state.update({ wasUp: isUp, ...(isUp && { startsWithApp: true }) })
       hadAddress = isUp
     })
@@ -334,6 +453,10 @@ export class LocalClusters {
       state,
       ports,
       host,
+      terminal,
+      get facts() {
+        return terminal?.address?.facts ?? host
+      },
       rollingRestarts,
       snapshots,
       file,
@@ -341,6 +464,14 @@ export class LocalClusters {
     }
     this.#clusters.set(id, cluster)
     return cluster
+  }
+
+  /** The names of all connections, including the local clusters. */
+  listUsedNames(): string[] {
+    return this.#options
+      .connections()
+      .profiles()
+      .map(({ name }) => name)
   }
 
   #check(settings: LocalClusterSettings, cluster: ManagedCluster | null): void {
@@ -361,10 +492,10 @@ export class LocalClusters {
 
   /** Unlike `listPortOwners`, includes the ports that a stopped cluster keeps for its next start. */
   #listPortHolders(): PortOwner[] {
-    return this.list().map(({ id, settings, host, ports }) => ({
+    return this.list().map(({ id, settings, facts, ports }) => ({
       connectionId: id,
       name: settings.read().name,
-      ports: [...host.openPorts, ...Object.values(ports.all)],
+      ports: [...facts.openPorts, ...Object.values(ports.all)],
     }))
   }
 
@@ -375,7 +506,7 @@ export class LocalClusters {
     if (slot === undefined || this.#clusters.size >= MAX_LOCAL_CLUSTERS)
       throw new AppError(
         'invalid-input',
-        `Loupe runs at most ${MAX_LOCAL_CLUSTERS} local clusters. Delete one first.`,
+        `Loupe keeps at most ${MAX_LOCAL_CLUSTERS} local clusters. Delete one first.`,
       )
     return slot
   }

@@ -43,18 +43,26 @@ export function logActions(
         throw error
       }
     }
+  const recordCreation = ({ connectionId, settings }: Awaited<ReturnType<Service['create']>>) =>
+    recordActivity({
+      connectionId: ConnectionId.parse(connectionId),
+      action: 'Create cluster',
+      objectName: settings.name,
+      before: null,
+      after: null,
+      command: null,
+      error: null,
+    })
   return {
     ...service,
     create: async (input, context) => {
       const status = await service.create(input, context)
-      const { connectionId, settings } = status
-      const details = { before: null, after: null, command: null, error: null }
-      recordActivity({
-        connectionId: ConnectionId.parse(connectionId),
-        action: 'Create cluster',
-        objectName: settings.name,
-        ...details,
-      })
+      recordCreation(status)
+      return status
+    },
+    openProject: async (input, context) => {
+      const status = await service.openProject(input, context)
+      if (status.isNew) recordCreation(status)
       return status
     },
     remove: logged(service.remove, () => ['Delete cluster', CLUSTER]),

@@ -12,6 +12,7 @@ const STEPS: Readonly<Record<string, string | null>> = {
   'connections.disconnect': 'disconnect',
   'connections.keepHistory': 'change whether history is kept',
   'localCluster.create': 'create the cluster',
+  'localCluster.openProject': 'open the project',
   'localCluster.configure': "change the cluster's settings",
   'localCluster.remove': 'delete the cluster',
   'localCluster.saveSnapshot': 'start saving the snapshot',

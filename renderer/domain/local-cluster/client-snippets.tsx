@@ -40,7 +40,7 @@ export function ClientSnippets({
   const [language, setLanguage] = useState<SnippetLanguage | 'compose'>(opensOnCompose ? 'compose' : 'kcat')
   const bindHost = useLocalCluster()?.settings.containerBindHost ?? LOOPBACK_HOST
   // The listeners of a Compose file have the file's logins, and not those of the folder.
-  const hasComposeFile = useLocalCluster()?.settings.composeFile !== undefined
+  const hasComposeFile = useLocalCluster()?.settings.project !== undefined
   const securityFolder = hasComposeFile ? null : ownSecurityFolder
   const client = useClient()
   const loadPasswordCommand = async () =>

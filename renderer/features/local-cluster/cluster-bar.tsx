@@ -24,7 +24,7 @@ export function ClusterBar() {
   const [{ dialog }, setParams] = useSearchState(SearchParams)
   const openPage = useOpenPage()
   const fullReason =
-    clusters.length >= MAX_LOCAL_CLUSTERS ? `Loupe runs at most ${MAX_LOCAL_CLUSTERS} local clusters.` : null
+    clusters.length >= MAX_LOCAL_CLUSTERS ? `Loupe keeps at most ${MAX_LOCAL_CLUSTERS} local clusters.` : null
   return (
     <div className="page-toolbar cluster-bar">
       {clusters.length > 0 && (

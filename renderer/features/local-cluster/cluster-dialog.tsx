@@ -66,7 +66,7 @@ export function ClusterDialog({
     onSuccess: onClose,
   })
   const submit = () => {
-    const { data, error } = NewLocalCluster.omit({ composeFile: true }).safeParse({
+    const { data, error } = NewLocalCluster.safeParse({
       ...draft,
       port: draft.port ?? undefined,
     })

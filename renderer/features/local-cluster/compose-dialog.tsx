@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import { NEWEST_RELEASE } from '#broker/base/kafka-releases'
 import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
 import { unwrapText } from '#contract/logic/text/text-file'
 import { useAction } from '../../bridge/actions/use-action.ts'
@@ -8,10 +7,7 @@ import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 
-/** The file's values replace these. */
-const PLACEHOLDERS = { brokerCount: 1, kafkaVersion: NEWEST_RELEASE, isSecured: false }
-
-/** Creates and starts the cluster of a Compose file. */
+/** Starts the cluster of a Compose file, and creates it if the project has none. */
 export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
   const { select } = useConnections()
   const [path, setPath] = useState('')
@@ -19,14 +15,11 @@ export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
   const [isPathMissing, setIsPathMissing] = useState(false)
   // Windows copies a path with quotes.
   const composeFile = unwrapText(path).replace(/^"(.*)"$/, '$1')
-  const folderName = composeFile.split(/[/\\]/).findLast((part) => !/^$|\.ya?ml$/i.test(part)) ?? 'Compose'
-  const defaultName = folderName.slice(0, MAX_LOCAL_NAME_CHARACTERS)
   const create = useAction({
     run: async ({ client }) => {
-      const { connectionId } = await client.localCluster.create({
-        ...PLACEHOLDERS,
-        name: name.trim() || defaultName,
-        composeFile,
+      const { connectionId } = await client.localCluster.openProject({
+        path: composeFile,
+        name: name.trim() || undefined,
       })
       select(connectionId)
       client.localCluster.start({ connectionId }).catch(() => {}) // the page shows the error from the status
@@ -58,14 +51,15 @@ export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
       />
       <TextField
         label="Name"
-        placeholder={defaultName}
+        placeholder="The name of the project’s folder"
         value={name}
         maxLength={MAX_LOCAL_NAME_CHARACTERS}
         onChange={setName}
       />
       <p className="secondary">
         The cluster uses the brokers, ports, users, configs and topics defined in the file, which Loupe reads
-        at each start. Loupe does not run any command from the file. Stop the file’s Kafka containers first.
+        at each start. Loupe does not run any command from the file. If the project already has a cluster,
+        Loupe opens that cluster. Stop the file’s Kafka containers first.
       </p>
     </ConfirmDialog>
   )

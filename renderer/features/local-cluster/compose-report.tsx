@@ -7,7 +7,7 @@ import { Fold } from '../../ui/fold.tsx'
 /** Says what a cluster has taken from its Compose file, and what it has left out. It opens by itself only once. */
 export function ComposeReport({ status }: { readonly status: LocalClusterStatus }) {
   const { connectionId } = status
-  if (status.settings.composeFile === undefined) return null
+  if (status.settings.project === undefined) return null
   return <Report key={connectionId} status={status} storageKey={`compose-report.seen.${connectionId}`} />
 }
 
@@ -22,6 +22,7 @@ function Report({
   useEffect(() => {
     if (hasReport) writeStored(storageKey, true)
   }, [hasReport, storageKey])
+  const files = settings.project?.paths.join(', ')
   const leftOutCount = report?.leftOut.length ?? 0
   const command = report?.docker[1]
   const sections = Object.entries({
@@ -33,7 +34,7 @@ function Report({
     <div className="compose-report">
       <Fold
         title="From a Compose file"
-        summary={`${leftOutCount > 0 ? `${leftOutCount} left out or changed · ` : ''}${settings.composeFile}`}
+        summary={`${leftOutCount > 0 ? `${leftOutCount} left out or changed · ` : ''}${files}`}
         startsOpen={readStored(storageKey, asBoolean) !== true}
       >
         <div
@@ -42,7 +43,7 @@ function Report({
           role="group"
           aria-label="Settings taken from the file"
         >
-          <p className="mono">{settings.composeFile}</p>
+          <p className="mono">{files}</p>
           {sections.length === 0 && (
             <p className="secondary">Loupe reads the file when the cluster starts.</p>
           )}

@@ -112,7 +112,10 @@ function ClusterPage() {
           <Skeleton width={200} />
         ) : (
           <strong className="cluster-state">
-            <StateDot tone={clusterStatusBadge(status.state).tone} label={clusterStateText(status)} />
+            <StateDot
+              tone={clusterStatusBadge(status.state).tone}
+              label={clusterStateText(status) + (status.terminalPid === undefined ? '' : ' in a terminal')}
+            />
           </strong>
         )
       }
@@ -247,7 +250,7 @@ function ClusterButtons(props: ClusterButtonsProps) {
   return (
     <>
       <ContainerSwitch onOpened={() => onOpen('compose')} />
-      {status.settings.composeFile === undefined && <SecuritySwitch onSecured={() => onOpen('connect')} />}
+      {status.settings.project === undefined && <SecuritySwitch onSecured={() => onOpen('connect')} />}
       <DemoSwitch status={status} actions={actions} />
       <Button
         icon={<Code size={14} />}
@@ -309,7 +312,7 @@ function listMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
     { id: 'remoteTier', label: 'Tiered storage…', onSelect: () => onOpen('remoteTier') },
     { id: 'snapshot', label: 'Save snapshot…', onSelect: () => onOpen('snapshot') },
     ...ifAdded({ id: 'settings', label: 'Name, version and ports…', onSelect: () => onOpen('settings') }),
-    ...(status.settings.composeFile === undefined
+    ...(status.settings.project === undefined
       ? (['divider', { caption: 'Number of brokers at the next start' }, ...brokerCountEntries] as const)
       : []),
     'divider',

@@ -378,15 +378,6 @@ it('leaves every other service to Docker, and recognises the clients among them'
 })
 
 it.each([
-  [['data:/var/lib/kafka/data'], {}, true],
-  [['./kafka:/bitnami'], {}, true],
-  [['state:/mnt/k'], { KAFKA_LOG_DIRS: '/mnt/k/one' }, true],
-  [['./logs:/var/log/kafka/logs', './secrets:/etc/kafka/secrets'], {}, false],
-])('tells whether Docker keeps the data with the volumes %j', async (volumes, environment, isKept) => {
-  expect((await read(withVariables(environment, { volumes }))).hasDataVolume).toBe(isKept)
-})
-
-it.each([
   ['confluentinc/cp-kafka:7.6.1', undefined, undefined, true],
   ['confluentinc/confluent-local:8.0.0', '0', '1', false],
   ['apache/kafka:4.0.0', undefined, undefined, false],

@@ -125,15 +125,6 @@ export function formatPorts(ports: readonly PublishedPort[]): string {
   return `port${numbers.length > 1 ? 's' : ''} ${numbers.join(', ')}`
 }
 
-/** True if a volume or a folder of this machine holds the data of a broker. `logFolders` are its `log.dirs`. */
-export function hasDataMount({ mounts }: ComposeService, logFolders = ''): boolean {
-  return [...mounts.all.keys()].some(
-    (target) =>
-      (DATA_FOLDER.test(target) && !/^\/(var\/log|opt\/.*\/logs$)/.test(target)) ||
-      logFolders.split(',').some((folder) => `${folder.trim()}/`.startsWith(`${target}/`)),
-  )
-}
-
 /** A data folder of this machine that has files can hold topics, which Loupe does not take. */
 function isEmptyOrSystemMount(target: string, { source }: Mount): boolean {
   return SYSTEM_MOUNT.test(target) || (DATA_FOLDER.test(target) && !(source && listFolder(source)?.length))

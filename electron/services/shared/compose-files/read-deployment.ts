@@ -65,8 +65,6 @@ export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports' 
   /** Evaluates the commands of the files against a state of the cluster. Default: an empty cluster. */
   readonly evaluate: Evaluate
   readonly docker: DockerPlan
-  /** True if Docker would keep the brokers' data. */
-  readonly hasDataVolume: boolean
   /** Returns a sentence for each group of configs in which the running cluster differs from the image. */
   compareConfigs(actual: Readonly<Record<string, string>>): string[]
   /** Without the `outcome` of a start, it describes a new cluster that accepts every step. */
@@ -101,7 +99,6 @@ export async function readDeployment(
     plan,
     portOwners,
     docker,
-    hasDataVolume,
     reportRest,
   } =
     source.kind === 'compose'
@@ -161,7 +158,6 @@ export async function readDeployment(
     racks,
     configs,
     imageConfigs,
-    hasDataVolume,
     compareConfigs: (actual) =>
       compareConfigs(
         actual,

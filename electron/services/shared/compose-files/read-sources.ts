@@ -12,7 +12,7 @@ import {
 import { readComposeFiles } from './compose-file.ts'
 import type { ComposeService } from './compose-service.ts'
 import { type DockerPlan, listAddresses, type Target } from './docker/docker-plan.ts'
-import { CANNOT_MATTER, formatPorts, hasDataMount, reportLeftOver, sortUnused } from './left-over.ts'
+import { CANNOT_MATTER, formatPorts, reportLeftOver, sortUnused } from './left-over.ts'
 import { refuse } from './local-files.ts'
 import type { Notes } from './notes.ts'
 import { addService, addServicePort, type ServicePlan, usesKafka } from './plan-services.ts'
@@ -196,9 +196,6 @@ export function readCompose(
       ),
     ),
     docker,
-    hasDataVolume: members.some(({ service, broker }) =>
-      hasDataMount(service, broker?.properties.all.get('log.dirs') ?? broker?.properties.all.get('log.dir')),
-    ),
     /** Call this after all plans. */
     reportRest: () => {
       const keys = sortUnused([project], (name) => CANNOT_MATTER.key.test(name), notes)
@@ -252,7 +249,6 @@ export function readProperties(
       replacedServices: [],
       targets: new Map(),
     },
-    hasDataVolume: false,
     reportRest: () => {},
   }
 }
