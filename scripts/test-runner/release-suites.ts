@@ -223,7 +223,9 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...inFolder('electron/services/local-cluster', 'cluster-host'),
       ...specs('bad-input', 'cluster-changes', 'failure-lab', 'faults', 'killed-broker', 'outage'),
     ],
+    fullFiles: wire('project-weeks'),
     guards: [
+      'electron/standalone/',
       ...services('experiments', 'local-cluster'),
       ...features('local-cluster'),
       'renderer/domain/connection/',
