@@ -108,8 +108,10 @@ test('starts the cluster of a Compose file, says what it left out, and hands its
   )
 
   const name = 'prod.eu-west-1.billing.customer-account-service-integration'
+  const otherProject = test.info().outputPath('billing')
+  fs.cpSync(path.dirname(file), otherProject, { recursive: true })
   await click(page, 'From a Compose file…')
-  await page.getByLabel('Compose file or its folder').fill(file)
+  await page.getByLabel('Compose file or its folder').fill(otherProject)
   await page.getByLabel('Name').fill(name)
   await page.keyboard.press('Enter')
   await expect(page.getByText(`The port ${port} belongs to shop.`)).toHaveCount(1)
