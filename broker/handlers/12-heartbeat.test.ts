@@ -17,4 +17,16 @@ describe('Heartbeat', () => {
       expect([await sendHeartbeat(a), await sendHeartbeat('stranger')]).toEqual(['NONE', 'UNKNOWN_MEMBER_ID'])
     },
   )
+
+  it('succeeds while the coordinator loads its groups', async () => {
+    const fixture = new GroupFixture()
+    const { a, generation } = await fixture.createStableGroupOfTwo()
+    await fixture.stop()
+    const restarted = new GroupFixture({ disk: fixture.disk, clock: fixture.clock })
+    expect(restarted.heartbeat(a, generation)).toBe('COORDINATOR_LOAD_IN_PROGRESS')
+    const request = { groupId: 'shop', generationId: generation, memberId: a }
+    expect(await restarted.call(heartbeatHandler, heartbeat, { version: 4, request })).toMatchObject({
+      errorCode: 0,
+    })
+  })
 })

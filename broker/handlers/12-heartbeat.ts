@@ -11,5 +11,6 @@ export const heartbeatHandler = brokerHandler({
     services.groups.heartbeat(request)
     return { errorCode: 0 }
   },
-  fail: (error) => ({ errorCode: error.code }),
+  // As in Kafka's GroupCoordinatorService, a heartbeat succeeds while the groups load. aiokafka would end at that error.
+  fail: (error) => ({ errorCode: error.errorName === 'COORDINATOR_LOAD_IN_PROGRESS' ? 0 : error.code }),
 })
