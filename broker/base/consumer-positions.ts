@@ -6,7 +6,7 @@ export interface ConsumerPositions {
   /** The clients that were fetching a partition. */
   readonly readers: readonly {
     readonly clientId: string
-    /** Every later connection of this client starts with a higher correlation id. */
+    /** Every later connection of this client starts with a higher correlation id. -1 if its library is unknown. */
     readonly correlationId: number
     readonly topic: string
     readonly partition: number
@@ -19,6 +19,8 @@ export interface ConsumerPositions {
     readonly partition: number
     readonly offset: number
   }[]
+  /** One entry for each member of a group. */
+  readonly members: readonly { readonly groupId: string; readonly clientId: string }[]
 }
 
 /** The file in the directory of a broker. The directory of the cluster has one for the data that was replaced last. */
@@ -35,18 +37,20 @@ export function encodeConsumerPositions(parts: readonly ConsumerPositions[]): st
     version: FORMAT_VERSION,
     readers: parts.flatMap(({ readers }) => readers).slice(0, MAX_ENTRIES),
     commits: parts.flatMap(({ commits }) => commits).slice(0, MAX_ENTRIES),
+    members: parts.flatMap(({ members }) => members).slice(0, MAX_ENTRIES),
   })
 }
 
 /** Reads the parsed content of a file. Ignores a file of another version, and damaged entries. */
 export function decodeConsumerPositions(file: Readonly<Record<string, unknown>>): ConsumerPositions {
-  const { readers, commits } = file['version'] === FORMAT_VERSION ? file : {}
+  const { readers, commits, members } = file['version'] === FORMAT_VERSION ? file : {}
   return {
     readers: keepEntriesLike(
       { clientId: '', correlationId: 0, topic: '', partition: 0, endOffset: 0 },
       readers,
     ),
     commits: keepEntriesLike({ groupId: '', topic: '', partition: 0, offset: 0 }, commits),
+    members: keepEntriesLike({ groupId: '', clientId: '' }, members),
   }
 }
 

@@ -135,7 +135,7 @@ describe('the data directory', () => {
       )
     }
     dataDirectory.clear()
-    expect(dataDirectory.discardedPositions()).toEqual({ readers: [], commits: [commit] })
+    expect(dataDirectory.discardedPositions()).toEqual({ readers: [], commits: [commit], members: [] })
   })
 
   it('forgets that Connect was used when the data is cleared', () => {

@@ -213,6 +213,7 @@ describe('after a restore', () => {
     const body = { groupId: GROUP, memberId: 'a', memberEpoch: 0, subscribedTopicNames: ['orders'] }
     await callGroup({ api: shareGroupHeartbeat, version: 1, body }, ({ errorCode }) => errorCode)
     await cluster.restoreSnapshot(await cluster.saveSnapshot())
+    await readCommitted() // ListGroups also succeeds before the broker leads the group's partition
     const { groups } = await callGroup(
       { api: listGroups, version: 5, body: {} },
       ({ errorCode }) => errorCode,

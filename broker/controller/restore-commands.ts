@@ -49,7 +49,7 @@ export function restoreRecords(
     .reduce((first, epoch) => Math.max(first, epoch + 1), restoreCount * LEADER_EPOCHS_PER_RESTORE)
   const firstProducerId = Math.max(image.nextProducerId, restoreCount * PRODUCER_IDS_PER_RESTORE)
   const restoredAtMs = Math.floor(nowMs)
-  const { readers = [], commits = [] } = start.discardedPositions ?? {}
+  const { readers = [], commits = [], members = [] } = start.discardedPositions ?? {}
   const ranges = { firstLeaderEpoch, firstProducerId }
   return [
     {
@@ -60,6 +60,7 @@ export function restoreRecords(
       topics,
       readers: [...readers],
       commits: [...commits],
+      members: [...members],
     },
   ]
 }

@@ -153,6 +153,20 @@ export class GroupCoordinator implements LeadershipListener {
     return this.#shards.loadedShards().flatMap((shard) => shard.listCommitsWithoutMembers())
   }
 
+  /** The members of the groups that this broker coordinates. */
+  listMembers(): ConsumerPositions['members'] {
+    return this.#shards
+      .loadedShards()
+      .flatMap((shard) =>
+        [...shard.groupIds()].flatMap((groupId) =>
+          (shard.groupsContaining(groupId)?.listClientIds(groupId) ?? []).map((clientId) => ({
+            groupId,
+            clientId,
+          })),
+        ),
+      )
+  }
+
   /**
    * Handles a JoinGroup request. If a classic group rebalances, resolves when the join phase ends. On failure, rejects
    * with KafkaError.

@@ -91,6 +91,8 @@ export interface GroupsOfType {
   list(groupId: string): ListedGroup
   /** True when the group has no members. */
   isEmpty(groupId: string): boolean
+  /** Returns the client id of each member. */
+  listClientIds(groupId: string): string[]
   /**
    * True if the group has no members and no pending members. Such a group is deleted when its last committed offset
    * expires.

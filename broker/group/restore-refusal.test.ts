@@ -3,7 +3,7 @@ import { ClusterImage } from '../metadata/cluster-image.ts'
 import { RestoreImage } from '../metadata/restore.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import { NO_EXPIRY } from './records.ts'
-import { findRestoreRefusal } from './restore-refusal.ts'
+import { findRestoreRefusal, isFetchOfFormerMember } from './restore-refusal.ts'
 
 const PARTITION = { topic: 'orders', partition: 0 }
 const image = new ClusterImage()
@@ -11,7 +11,11 @@ image.restore = new RestoreImage({
   ...RestoreImage.NONE.record,
   restoredAtMs: 1_000,
   firstLeaderEpoch: 10_000,
-  readers: [{ ...PARTITION, clientId: 'app', correlationId: 40, endOffset: 25 }],
+  readers: [
+    { ...PARTITION, clientId: 'app', correlationId: 40, endOffset: 25 },
+    ...['worker', 'reader'].map((clientId) => ({ ...PARTITION, clientId, correlationId: -1, endOffset: 25 })),
+  ],
+  members: ['app', 'worker', 'worker'].map((clientId) => ({ groupId: 'billing', clientId })),
   commits: [{ ...PARTITION, groupId: 'billing', offset: 20 }],
 })
 
@@ -38,6 +42,12 @@ it.each([
   ['another client', { clientId: 'tool' }, null],
   ['a new process with the same client id', { firstCorrelationId: 3 }, null],
   ['a client that has asked for its offsets', { hasFetchedOffsets: true }, null],
+  [
+    'a former member of another library',
+    { clientId: 'worker', softwareName: 'unknown', firstCorrelationId: 0 },
+    'UNKNOWN_MEMBER_ID',
+  ],
+  ['a reader of another library', { clientId: 'reader', softwareName: 'unknown' }, null],
   ['a member', { generationId: 1 }, null],
   ['a new leader epoch', { leaderEpoch: 10_000 }, null],
   ['a member with a discarded epoch', { generationId: 1, leaderEpoch: 0 }, 'ILLEGAL_GENERATION'],
@@ -57,4 +67,17 @@ it.each([
   }
   const offsets = { offset: { ...PARTITION, offset, leaderEpoch, metadata: '' }, storedOffset }
   expect(findRestoreRefusal(image, { groupId: 'billing', generationId, client }, offsets)).toBe(error)
+})
+
+it.each([
+  ['a former member', {}, true],
+  ['a new process with its client id', { firstCorrelationId: 3 }, false],
+  ['a member that has joined again', { joined: ['app'] }, false],
+  ['one of two members with the same client id', { clientId: 'worker', joined: ['worker'] }, true],
+  ['a reader without a group', { clientId: 'reader' }, false],
+  ['a member that never joins again', { nowMs: 11_000 }, false],
+])('decides whether to hold back the fetch of %s', (_name, difference, isHeld) => {
+  const { joined, nowMs, ...client } = { ...OLD_CONSUMER, joined: [], nowMs: 2_000, ...difference }
+  const listMembers = () => joined.map((clientId) => ({ groupId: 'billing', clientId }))
+  expect(isFetchOfFormerMember(image, client, { nowMs, listMembers })).toBe(isHeld)
 })

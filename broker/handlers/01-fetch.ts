@@ -1,5 +1,7 @@
 import type { BufferLease } from '../base/buffer-pool.ts'
+import { delay } from '../base/clock.ts'
 import { MIB } from '../base/units.ts'
+import { isFetchOfFormerMember } from '../group/restore-refusal.ts'
 import type { IsolationLevel, Partition } from '../replication/partition.ts'
 import { PartitionReaders } from '../replication/partition-readers.ts'
 import { type FetchRequest, type FetchResponseInput, fetch } from '../wire/generated/fetch.ts'
@@ -16,6 +18,9 @@ import type { RequestContext } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 
 const READ_COMMITTED = 1
+
+/** Keeps a client that ignores the throttle time from fetching in a tight loop. */
+const REJOIN_PAUSE_MS = 100
 
 /** As in Kafka, only unexpected errors count as failed fetches. */
 const FAILED_READ_ERRORS: ReadonlySet<number> = new Set([
@@ -52,6 +57,10 @@ export const fetchHandler = brokerHandler({
   handle(request, context) {
     const quotaResponse = throttledResponse(request, context)
     if (quotaResponse !== null) return quotaResponse
+    if (mustRejoinFirst(request, context))
+      return delay(context.services.runtime.clock, REJOIN_PAUSE_MS).then(() =>
+        emptyResponse(request, context, REJOIN_PAUSE_MS),
+      )
     const plan = context.services.fetchSessions.plan(request, context.version)
     const firstAttempt = attemptFetch(request, plan, context, { isFirst: true })
     if (firstAttempt.followerId === null) addReader(firstAttempt, context)
@@ -101,15 +110,36 @@ export const fetchHandler = brokerHandler({
  */
 function throttledResponse(
   request: FetchRequest,
-  { services, session, clientId, version }: RequestContext<BrokerServices>,
+  context: RequestContext<BrokerServices>,
 ): FetchResponseInput | null {
+  const { services, session, clientId } = context
   if (!services.quotas.isActive || followerOf(request) !== null) return null
   const throttleTimeMs = services.quotas.recordUsage(
     'consumer_byte_rate',
     { user: session.principal.name, clientId },
     0,
   )
-  if (throttleTimeMs === 0) return null
+  return throttleTimeMs === 0 ? null : emptyResponse(request, context, throttleTimeMs)
+}
+
+/** Kafka has no snapshots. After a restore, Loupe gives a former member no records until it has joined its group again. */
+function mustRejoinFirst(
+  request: FetchRequest,
+  { services, session, clientId }: RequestContext<BrokerServices>,
+): boolean {
+  if (services.image.restore.record.members.length === 0 || followerOf(request) !== null) return false
+  return isFetchOfFormerMember(services.image, session.describeCommitter(clientId), {
+    nowMs: services.runtime.clock.nowMs(),
+    listMembers: () => services.groups.listMembers(),
+  })
+}
+
+/** Clients expect a response without partitions only with a throttle time. */
+function emptyResponse(
+  request: FetchRequest,
+  { services, version }: RequestContext<BrokerServices>,
+  throttleTimeMs: number,
+): FetchResponseInput {
   // An existing session continues with its next epoch. A throttled fetch does not create a new session.
   const sessionId =
     request.sessionEpoch > 0 ? services.fetchSessions.plan(request, version).sessionId : NO_SESSION_ID

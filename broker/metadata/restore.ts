@@ -16,6 +16,7 @@ export class RestoreImage {
     topics: [],
     readers: [],
     commits: [],
+    members: [],
   })
 
   readonly record: RestoreRecord

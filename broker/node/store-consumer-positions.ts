@@ -14,19 +14,21 @@ export function storeConsumerPositions(
   { disk, directory, logger }: { readonly disk: Disk; readonly directory: string; readonly logger: Logger },
 ): void {
   const readers = [...replicas.partitions()].flatMap(({ topic, partition, log, readers }) =>
-    (readers?.list() ?? []).flatMap(({ clientId, softwareName, lastCorrelationId }) => {
+    (readers?.list() ?? []).map(({ clientId, softwareName, lastCorrelationId }) => {
       const library = libraryOf(softwareName)
-      const correlationId = library === 'java' ? lastCorrelationId : FIRST_LIBRDKAFKA_CORRELATION_ID
-      return library === null
-        ? []
-        : { clientId, correlationId, topic, partition, endOffset: log.highWatermark }
+      const correlationId =
+        library === null
+          ? -1
+          : { java: lastCorrelationId, librdkafka: FIRST_LIBRDKAFKA_CORRELATION_ID }[library]
+      return { clientId, correlationId, topic, partition, endOffset: log.highWatermark }
     }),
   )
   const commits = groups.listCommitsWithoutMembers()
+  const members = groups.listMembers()
   const path = disk.join(directory, CONSUMER_POSITIONS_FILE)
   try {
-    if (readers.length + commits.length > 0)
-      disk.replaceFile(path, Buffer.from(encodeConsumerPositions([{ readers, commits }])))
+    if (readers.length + commits.length + members.length > 0)
+      disk.replaceFile(path, Buffer.from(encodeConsumerPositions([{ readers, commits, members }])))
     else if (disk.exists(path)) disk.removeFile(path)
   } catch (error) {
     if (!(error instanceof DiskError)) throw error

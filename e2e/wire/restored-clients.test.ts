@@ -112,6 +112,28 @@ it('the Java client skips no new record', REQUIRES_JAVA, async () => {
   await checkProgram('java', args, ['classic', 'static', 'kip848', 'assign', 'explicit'])
 })
 
+it('aiokafka survives the restore, and processes each new record once', REQUIRES_PYTHON, async () => {
+  const cluster = await startRestorableCluster()
+  const args = [path.join(import.meta.dirname, 'python/asyncio_member.py'), cluster.bootstrap, TOPIC]
+  const child = spawn(PYTHON, args, { stdio: ['ignore', 'pipe', 'ignore'] })
+  onTestFinished(() => void child.kill('SIGKILL'))
+  const values: string[] = []
+  createInterface({ input: child.stdout }).on('line', (value) => values.push(value))
+  const producer = cluster.kafka.producer()
+  onTestFinished(() => producer.disconnect())
+  await producer.connect()
+  const write = async (batch: string[], endOffset: number) => {
+    await producer.send({ topic: TOPIC, messages: batch.map((value) => ({ value })) })
+    await expect.poll(() => cluster.readCommitted('classic')).toBe(String(endOffset))
+  }
+  await write(Array(5).fill('seed'), 5)
+  await cluster.save()
+  await write(Array(20).fill('experiment'), 25)
+  await cluster.restore()
+  await write(NEW_VALUES, 35)
+  await expect.poll(() => values.slice(25)).toEqual(NEW_VALUES)
+})
+
 it('KafkaJS skips no new record', async () => {
   const cluster = await startRestorableCluster()
   const producer = cluster.kafka.producer({ idempotent: true })

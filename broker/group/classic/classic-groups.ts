@@ -140,6 +140,10 @@ export class ClassicGroups implements GroupsOfType {
     return this.#requireGroup(groupId).state === 'Empty'
   }
 
+  listClientIds(groupId: string): string[] {
+    return [...this.#requireGroup(groupId).members.values()].map(({ clientId }) => clientId)
+  }
+
   isUnused(groupId: string): boolean {
     return this.isEmpty(groupId) && this.#requireGroup(groupId).pendingMembers.size === 0
   }

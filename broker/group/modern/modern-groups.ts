@@ -4,7 +4,10 @@ import { MemberTimers } from './member-timers.ts'
 
 /** What the consumer, share and Streams groups of one shard have in common. Their protocol type equals their type. */
 export abstract class ModernGroups<
-  Group extends { readonly state: ListedGroup['groupState']; readonly members: ReadonlyMap<string, unknown> },
+  Group extends {
+    readonly state: ListedGroup['groupState']
+    readonly members: ReadonlyMap<string, { readonly clientId: string }>
+  },
 > {
   abstract readonly type: GroupsOfType['type']
   readonly context: GroupsContext
@@ -39,6 +42,10 @@ export abstract class ModernGroups<
 
   isEmpty(groupId: string): boolean {
     return this.requireGroup(groupId).members.size === 0
+  }
+
+  listClientIds(groupId: string): string[] {
+    return [...this.requireGroup(groupId).members.values()].map(({ clientId }) => clientId)
   }
 
   protected requireGroup(groupId: string): Group {

@@ -37,6 +37,8 @@ export interface RestoreRecord {
   readonly readers: readonly RestoreRecordReader[]
   /** The committed offsets of the groups without members before the restore. (v0+) */
   readonly commits: readonly RestoreRecordCommit[]
+  /** The members of all groups before the restore. (v0+) */
+  readonly members: readonly RestoreRecordMember[]
 }
 
 /** Input of encode for RestoreRecord. */
@@ -48,6 +50,7 @@ export interface RestoreRecordInput {
   readonly topics: readonly RestoreRecordTopicInput[]
   readonly readers: readonly RestoreRecordReaderInput[]
   readonly commits: readonly RestoreRecordCommitInput[]
+  readonly members: readonly RestoreRecordMemberInput[]
 }
 
 /** The topics in the snapshot. */
@@ -74,7 +77,7 @@ export interface RestoreRecordTopicInput {
 export interface RestoreRecordReader {
   /** The client id. (v0+) */
   readonly clientId: string
-  /** Every later connection of this client starts with a higher correlation id. (v0+) */
+  /** Every later connection of this client starts with a higher correlation id, or -1 if unknown. (v0+) */
   readonly correlationId: number
   /** The topic name. (v0+) */
   readonly topic: string
@@ -111,6 +114,35 @@ export interface RestoreRecordCommitInput {
   readonly topic: string
   readonly partition: number
   readonly offset: number
+}
+
+/** The members of all groups before the restore. */
+export interface RestoreRecordMember {
+  /** The group id. (v0+) */
+  readonly groupId: string
+  /** The client id. (v0+) */
+  readonly clientId: string
+}
+
+/** Input of encode for RestoreRecordMember. */
+export interface RestoreRecordMemberInput {
+  readonly groupId: string
+  readonly clientId: string
+}
+
+function encodeRestoreRecordMember(writer: Writer, message: RestoreRecordMemberInput, _version: number): void {
+  const groupId = message.groupId
+  writer.compactString(groupId)
+  const clientId = message.clientId
+  writer.compactString(clientId)
+  writer.unsignedVarint(0)
+}
+
+function decodeRestoreRecordMember(reader: Reader, _version: number): RestoreRecordMember {
+  const groupId = reader.compactString()
+  const clientId = reader.compactString()
+  reader.skipTaggedFields()
+  return { groupId, clientId }
 }
 
 function encodeRestoreRecordCommit(writer: Writer, message: RestoreRecordCommitInput, _version: number): void {
@@ -204,6 +236,9 @@ function encodeRestoreRecord(writer: Writer, message: RestoreRecordInput, versio
   const commits = message.commits
   writer.compactArrayLength(commits.length)
   for (const item of commits) encodeRestoreRecordCommit(writer, item, version)
+  const members = message.members
+  writer.compactArrayLength(members.length)
+  for (const item of members) encodeRestoreRecordMember(writer, item, version)
   writer.unsignedVarint(0)
 }
 
@@ -233,6 +268,13 @@ function decodeRestoreRecord(reader: Reader, version: number): RestoreRecord {
     for (let index = 0; index < count; index++) items.push(decodeRestoreRecordCommit(reader, version))
     commits = items
   }
+  let members: readonly RestoreRecordMember[]
+  {
+    const count = reader.compactArrayLength(3)
+    const items: RestoreRecordMember[] = []
+    for (let index = 0; index < count; index++) items.push(decodeRestoreRecordMember(reader, version))
+    members = items
+  }
   reader.skipTaggedFields()
-  return { restoreCount, restoredAtMs, firstLeaderEpoch, firstProducerId, topics, readers, commits }
+  return { restoreCount, restoredAtMs, firstLeaderEpoch, firstProducerId, topics, readers, commits, members }
 }

@@ -27,7 +27,7 @@ export const restoreRecord = message({
         clientId: string('0+', 'The client id.'),
         correlationId: int32(
           '0+',
-          'Every later connection of this client starts with a higher correlation id.',
+          'Every later connection of this client starts with a higher correlation id, or -1 if unknown.',
         ),
         topic: string('0+', 'The topic name.'),
         partition: int32('0+', 'The partition index.'),
@@ -45,6 +45,11 @@ export const restoreRecord = message({
       }),
       '0+',
       'The committed offsets of the groups without members before the restore.',
+    ),
+    members: array(
+      struct({ groupId: string('0+', 'The group id.'), clientId: string('0+', 'The client id.') }),
+      '0+',
+      'The members of all groups before the restore.',
     ),
   },
 })
