@@ -44,6 +44,15 @@ export function toLongSyntax(fields: Fields, folder: string): Fields {
           .map((item) => (isObject(item) ? item : { path: item }))
           .map((item) => ({ ...item, path: resolvePath(folder, textOf(item['path'])) })),
     ],
+    [
+      'build',
+      (value) => {
+        const build = isObject(value) ? value : { context: value }
+        return 'context' in build
+          ? { ...build, context: resolvePath(folder, textOf(build['context'])) }
+          : build
+      },
+    ],
     ['volumes', (value) => listOf(value).map((item) => toVolume(item, folder))],
     ['configs', toFileMount('/')],
     ['secrets', toFileMount('/run/secrets')],

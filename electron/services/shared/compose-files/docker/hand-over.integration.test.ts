@@ -128,6 +128,52 @@ it("gives a container whose image contains the address the broker's own name and
   expect(remarks).toEqual([])
 })
 
+async function planBuiltService({ innerPort = 9_092, dockerfile = '', port = 0 }) {
+  const context = createTemporaryFolder()
+  fs.writeFileSync(path.join(context, 'Dockerfile'), dockerfile)
+  fs.writeFileSync(path.join(context, 'docker.yaml'), `brokers: kafka:${innerPort}`)
+  fs.writeFileSync(
+    path.join(context, 'compose.yaml'),
+    `services:${broker('kafka', 39_094).replace('29092', String(innerPort))}
+  zookeeper: { image: zookeeper }
+  app: { build: ., depends_on: [kafka] }`,
+  )
+  const containers = { bindHost: '127.0.0.1', ...(port > 0 && { port }) }
+  const { docker, listeners } = await readDeployment(
+    { kind: 'compose', paths: [context], expectsContainers: true, containers },
+    {},
+  )
+  const actualPort = listeners.at(-1)?.port
+  const access = { ...ACCESS, brokers: [`host.docker.internal:${actualPort}`] }
+  return { port: actualPort, ...planOverride(docker, access, root) }
+}
+
+it.each([9_092, 9_093, 9_094])('takes port %i for containers only on request', async (innerPort) => {
+  const { port, remarks } = await planBuiltService({ innerPort })
+  expect(port).toBeGreaterThan(23_000)
+  expect(remarks).toEqual([expect.stringMatching(/^app: .*--container-port/)])
+  expect(await planBuiltService({ innerPort, port: innerPort })).toMatchObject({
+    port: innerPort,
+    remarks: [],
+    text: expect.stringContaining('- kafka:172.17.0.1'),
+  })
+})
+
+it.each([
+  ['FROM go AS build\nCOPY . .\nFROM scratch\nCOPY docker.yaml /app/config.yaml', '/app/config.yaml'],
+  ['FROM go AS base\nWORKDIR /app\nFROM base\nCOPY --chown=1 ["docker.yaml", "."]', '/app/docker.yaml'],
+  ['FROM go\nCOPY docker.yaml /app/\nFROM scratch', null],
+  ['FROM go\nCOPY docker.yaml .', null],
+  ['FROM go\nCOPY docker.yaml /app', null],
+  ['FROM go\nCOPY --from=build docker.yaml /app/', null],
+  ['FROM go\nCOPY docker.yaml /app/\nRUN sed -i s/a/b/ /app/docker.yaml', null],
+])('redirects a file in the image only if its path and content are known: %j', async (dockerfile, target) => {
+  const { port, copies } = await planBuiltService({ dockerfile })
+  expect([...copies.values()]).toMatchObject(
+    target === null ? [] : [{ target, text: `brokers: host.docker.internal:${port}` }],
+  )
+})
+
 describe(
   'with Compose',
   skipUnless(

@@ -6,6 +6,9 @@ import type { DockerPlan } from './docker-plan.ts'
 import { findDockerBridge } from './find-docker-bridge.ts'
 import { hasHiddenAddress } from './plan-override.ts'
 
+/** Other projects publish these ports, and the app's first cluster listens on them. */
+const RESERVED_PORTS: readonly number[] = [9_092, 9_093, 9_094]
+
 interface Choices {
   readonly containers?: ContainerOptions | undefined
   readonly hasFreePorts?: boolean | undefined
@@ -34,7 +37,8 @@ export async function planContainerListener(
   }
   if (options.port !== undefined || hasFreePorts) return { ...options, port: options.port ?? 0 }
   const host = options.bindHost ?? '127.0.0.1'
-  const overlaps = (first: number) => usedPorts.some((port) => port >= first && port < first + count)
+  const overlaps = (first: number) =>
+    [...usedPorts, ...RESERVED_PORTS].some((port) => port >= first && port < first + count)
   const findFrom = (firstPort: number) =>
     findPortRange(host, { firstPort, count }).catch(() =>
       refuse(

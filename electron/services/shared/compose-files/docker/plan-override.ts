@@ -65,7 +65,7 @@ export function planOverride(plan: DockerPlan, access: ContainerAccess, folder: 
   })
   if (lostNames.length > 0 && brokerHosts.length === 0)
     remarks.push(
-      `${lostNames.join(', ')}: the file gives no address of Kafka. If the image or a mounted folder contains one, replace it with ${access.brokers.join()}.`,
+      `${lostNames.join(', ')}: the file gives no address of Kafka. Loupe does not serve an address that is in the image or in a mounted folder. Replace that address with ${access.brokers.join()}, or pass its port to loupe cluster --container-port.`,
     )
   const services = [
     ...entries.map(

@@ -4,6 +4,7 @@ import { fieldsOf } from '#broker/base/objects'
 import { AppError } from '#contract/errors'
 import { listOf, textOf } from '../compose-merge.ts'
 import type { ComposeService } from '../compose-service.ts'
+import { listImageFiles } from './list-image-files.ts'
 import type { Redirector } from './redirector.ts'
 
 /** A file with such a name usually contains secrets, so Loupe makes no copy of it. */
@@ -70,11 +71,21 @@ export function redirectService(service: ComposeService, redirector: Redirector)
     )
     return []
   })
+  const changedFields = Object.entries(fields).filter(([, value]) => value !== undefined)
+  // An address in the Compose file usually overrides the address in the image.
+  const hasAddress = changedFields.length + copies.length + remarks.length > 0
   return {
-    fields: Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)),
-    copies,
+    fields: Object.fromEntries(changedFields),
+    copies: hasAddress ? copies : redirectImageFiles(service, redirector),
     remarks,
   }
+}
+
+function redirectImageFiles(service: ComposeService, redirector: Redirector): FileCopy[] {
+  return listImageFiles(service)
+    .filter(({ source, target }) => ![source, target].some((name) => SECRET_FILE.test(path.basename(name))))
+    .filter(({ text }) => redirector.listChanges(text).length > 0)
+    .map((file) => ({ ...file, text: redirector.replace(file.text) }))
 }
 
 /** Redirects pairs such as `KAFKA_HOST=kafka` and `KAFKA_PORT=9092`. */
