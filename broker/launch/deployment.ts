@@ -25,6 +25,8 @@ export interface DeploymentAccess {
   readonly servicePorts: Readonly<Partial<Record<ServiceName, number>>>
   /** The registry's compatibility level until a client sets one. */
   readonly compatibility?: CompatibilityLevel | undefined
+  /** True if the registry answers a registration with only the id, as Confluent's does before 8.0. */
+  readonly registersWithIdOnly?: boolean | undefined
 }
 
 /** What Loupe has made of a file, as sentences. */

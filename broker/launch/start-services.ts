@@ -81,6 +81,7 @@ export async function startServices(
       | {
           readonly servicePorts: Readonly<Partial<Record<ServiceName, number>>>
           readonly compatibility?: ServiceAccess['defaultCompatibility']
+          readonly registersWithIdOnly?: boolean | undefined
         }
       | undefined
   },
@@ -104,6 +105,7 @@ export async function startServices(
           markerFile,
         },
         defaultCompatibility: deployment?.compatibility,
+        registersWithIdOnly: deployment?.registersWithIdOnly,
         restProxy: { ...restProxy, schemaRegistry },
         ksql: {
           ...ksql,

@@ -274,7 +274,7 @@ it("keeps the user's registry settings, connectors, queries and SCRAM users", {
       ],
     },
     registry: {
-      image: 'confluentinc/cp-schema-registry',
+      image: 'confluentinc/cp-schema-registry:5.5.3',
       environment: { SCHEMA_REGISTRY_SCHEMA_COMPATIBILITY_LEVEL: 'full' },
     },
     connect: { image: 'confluentinc/cp-kafka-connect' },
@@ -289,6 +289,9 @@ it("keeps the user's registry settings, connectors, queries and SCRAM users", {
   await serviceProject(services, async ({ schemaRegistry, connect, ksql, report }, { admin }) => {
     expect(report?.taken).toContain('The SCRAM users ann, bob.')
     expect(await call('GET', `${schemaRegistry}/config`)).toEqual({ compatibilityLevel: 'FULL' })
+    expect(await call('POST', `${schemaRegistry}/subjects/s/versions`, { schema: '"int"' })).toEqual({
+      id: 1,
+    })
     await call('PUT', `${schemaRegistry}/config`, { compatibility: 'NONE' })
     await call('PUT', `${schemaRegistry}/mode`, { mode: 'READONLY' })
     await call('POST', `${ksql}/ksql`, {

@@ -11,7 +11,7 @@ import { associationRoutes } from './association-routes.ts'
 import { keyRoutes } from './key-routes.ts'
 import { Registry } from './registry.ts'
 import { errorBody, RegistryError } from './registry-error.ts'
-import { registryRoutes } from './registry-routes.ts'
+import { type RouteOptions, registryRoutes } from './registry-routes.ts'
 import { SCHEMAS_TOPIC, SchemaLog, type SchemaLogOptions } from './schema-log.ts'
 
 const MAX_BODY_BYTES = 4 * MIB
@@ -30,8 +30,9 @@ export async function openRegistry(
     logger,
     security,
     containerHost,
+    registersWithIdOnly,
     ...options
-  }: ServiceContext & Pick<SchemaLogOptions, 'defaultCompatibility'>,
+  }: ServiceContext & RouteOptions & Pick<SchemaLogOptions, 'defaultCompatibility'>,
   wrapRoute = (route: HttpRoute) => route,
 ): Promise<OpenService> {
   const schemaLog = new SchemaLog({ ...options, logger })
@@ -39,7 +40,7 @@ export async function openRegistry(
     security && new ServiceGuard(security, { readAcls: () => schemaLog.acls(), clock: options.runtime.clock })
   const registry = new Registry(schemaLog)
   const routes = [
-    ...registryRoutes(registry),
+    ...registryRoutes(registry, { registersWithIdOnly }),
     ...associationRoutes(registry, schemaLog),
     ...keyRoutes(schemaLog, options.runtime.clock),
     // The reset of a test cluster writes to the topic itself.

@@ -13,10 +13,16 @@ import { hasRuleOfType, metadataAndRulesAfterTagging } from './schema-metadata.t
 import { configRoutes, modeRoutes } from './settings-routes.ts'
 import { changeTags, findTags, TagRequest } from './tags/schema-tags.ts'
 
+/** Selects the responses that differ between the versions of Confluent's registry. */
+export interface RouteOptions {
+  /** True if the registry answers a registration with only the id, as Confluent's does before 8.0. */
+  readonly registersWithIdOnly?: boolean | undefined
+}
+
 /** Returns all HTTP routes of the registry. */
-export function registryRoutes(registry: Registry): readonly HttpRoute[] {
+export function registryRoutes(registry: Registry, options: RouteOptions): readonly HttpRoute[] {
   const routes = [
-    ...subjectRoutes(registry),
+    ...subjectRoutes(registry, options),
     tagRoute(registry),
     ...schemaRoutes(registry),
     ...compatibilityRoutes(registry),
@@ -61,7 +67,7 @@ function requestedSubject(registry: Registry, request: HttpRequest): string {
   return registry.state.aliases().get(subject) ?? subject
 }
 
-function subjectRoutes(registry: Registry): readonly HttpRoute[] {
+function subjectRoutes(registry: Registry, { registersWithIdOnly }: RouteOptions): readonly HttpRoute[] {
   return [
     {
       method: 'GET',
@@ -148,6 +154,9 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
           await readSchemaInput(request),
           options,
         )
+        // A client of data contracts needs the metadata and the rules that the registry has merged into its schema.
+        const isPlain = storedSchema.metadata === null && storedSchema.ruleSet === null
+        if (registersWithIdOnly && isPlain) return reply({ id: storedSchema.id })
         return reply(toSchemaResponse(registry, request, storedSchema))
       },
     },

@@ -7,12 +7,12 @@ import { runService } from './run-service.ts'
 /** No node has this id. */
 const COUNTER_MARK = 0
 
-await runService('schema registry', (context, { defaultCompatibility }, port) => {
+await runService('schema registry', (context, { defaultCompatibility, registersWithIdOnly }, port) => {
   const observer = createRegistryObserver(
     context.runtime.clock,
     (report) => port.postMessage(report),
     (file) => openMatchCounter(file, COUNTER_MARK),
   )
   port.on('message', observer.receive)
-  return openRegistry({ ...context, defaultCompatibility }, observer.wrapRoute)
+  return openRegistry({ ...context, defaultCompatibility, registersWithIdOnly }, observer.wrapRoute)
 })

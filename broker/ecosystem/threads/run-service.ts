@@ -21,6 +21,8 @@ export interface ServiceAccess extends InternalAccess {
   readonly containers?: ServiceSettings['containers']
   /** Only for the schema registry: its level until a client sets one. */
   readonly defaultCompatibility?: CompatibilityLevel | undefined
+  /** Only for the schema registry: see `RouteOptions`. */
+  readonly registersWithIdOnly?: boolean | undefined
   /** Only for Kafka Connect. */
   readonly connect?: WorkerOptions
   /** Only for streaming SQL. */

@@ -52,6 +52,16 @@ it('keeps the report of an ordinary file short', async () => {
   })
 })
 
+it.each([
+  ['confluentinc/cp-schema-registry:5.5.3', true],
+  ['mirror:5000/confluentinc/cp-schema-registry:7.9.1.arm64', true],
+  ['confluentinc/cp-schema-registry:8.0.0', false],
+  ['confluentinc/cp-schema-registry:latest', false],
+  ['bitnami/schema-registry:7.6', false],
+])('answers a registration with only the id for %s: %s', async (image, registersWithIdOnly) => {
+  expect(await read({ registry: { image } })).toMatchObject({ registersWithIdOnly })
+})
+
 const AVRO = 'io.confluent.connect.avro.AvroConverter'
 const WORKER = 'confluentinc/cp-kafka-connect'
 const helperOf = (image: string, text: string) => ({ image, entrypoint: ['bash', '-c', text] })

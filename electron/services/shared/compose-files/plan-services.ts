@@ -7,6 +7,7 @@ import { toConfigName } from './broker-definition.ts'
 import type { ComposeService } from './compose-service.ts'
 import { isConfiguring, isServerStart } from './known-programs.ts'
 import type { Notes } from './notes.ts'
+import { isRegistryBefore8 } from './service-kinds.ts'
 import { type Call, UNKNOWN } from './shell/shell.ts'
 
 const PREFIXES = {
@@ -38,6 +39,8 @@ export interface ServicePlan {
   ksql?: KsqlOptions
   /** The registry's compatibility level until a client sets one. */
   compatibility?: (typeof COMPATIBILITY_LEVELS)[number] | undefined
+  /** True if the registry answers a registration with only the id, as Confluent's does before 8.0. */
+  registersWithIdOnly?: boolean | undefined
 }
 
 /** Adds a service to the plan, with the first of `containerPorts` that is published. */
@@ -123,6 +126,7 @@ export function addService(
   if (kind === 'schemaRegistry') {
     const levels = new Set(Object.values(taken).map((level) => level.toUpperCase()))
     const [level] = levels
+    plan.registersWithIdOnly = isRegistryBefore8(service)
     plan.compatibility = COMPATIBILITY_LEVELS.find((each) => each === level)
     if (level !== undefined && plan.compatibility === undefined)
       notes.leaveOutOf(service.name, `The compatibility level ${level}, which does not exist.`)

@@ -49,7 +49,9 @@ export interface DeploymentSource {
   readonly expectsContainers?: boolean | undefined
 }
 
-export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports' | 'compatibility'> {
+export interface Deployment
+  extends DeploymentAccess,
+    Omit<ServicePlan, 'ports' | 'compatibility' | 'registersWithIdOnly'> {
   /** The absolute paths of the files that were read, without those that they include or extend. */
   readonly paths: readonly string[]
   readonly brokers: number

@@ -79,6 +79,12 @@ export function findKafkaVersion(service: ComposeService): string | null {
   return Number(major) >= 5 ? `2.${Number(minor) + (major === '6' ? 6 : 0)}` : '1.1'
 }
 
+/** True for Confluent's image of the schema registry in a version before 8.0. */
+export function isRegistryBefore8(service: ComposeService): boolean {
+  const { name, tag } = splitImage(service)
+  return /(^|\/)cp-schema-registry$/.test(name) && /^[1-7]\./.test(tag)
+}
+
 /** Returns the nearest release that Loupe can act as. */
 export function toRelease(version: string): KafkaRelease | undefined {
   const isReached = (release: string) => release.localeCompare(version, 'en', { numeric: true }) >= 0
