@@ -214,7 +214,11 @@ function toModel(service: TrueService, { configs = {} }: Truth) {
     ),
     mounts: new Map<string, object>([
       ...(service.volumes ?? []).map(
-        ({ type, source, target }) => [target.replace(/\/$/, ''), type === 'bind' ? { source } : {}] as const,
+        ({ type, source, target }) =>
+          [
+            target.replace(/\/$/, ''),
+            type === 'bind' ? { source } : { isNamedVolume: Boolean(source) },
+          ] as const,
       ),
       ...(service.configs ?? []).map(
         ({ source, target = `/${source}` }) =>

@@ -23,6 +23,8 @@ export interface Mount {
   /** A path on this machine. */
   readonly source?: string | undefined
   readonly content?: string | undefined
+  /** True for a volume with a name, whose data outlives the container. */
+  readonly isNamedVolume?: boolean
 }
 
 /** A text of a service after interpolation, and the variables that were filled in. */
@@ -229,7 +231,8 @@ export class ComposeService {
       listOf(read(key)).map((item): [string, Mount] => {
         const readItem = this.#open(`${key}.`, item)
         const [target, source] = [textOf(readItem('target')), textOf(readItem('source'))]
-        if (key === 'volumes') return [target, readItem('type') === 'bind' ? { source } : {}]
+        if (key === 'volumes')
+          return [target, readItem('type') === 'bind' ? { source } : { isNamedVolume: source !== '' }]
         const { file, content, environment } = fieldsOf(project[key][source])
         if (file) return [target, { source: textOf(file) }]
         return [target, { content: content ? textOf(content) : project.variables.get(textOf(environment)) }]

@@ -62,6 +62,13 @@ it.each([
   expect(await read({ registry: { image } })).toMatchObject({ registersWithIdOnly })
 })
 
+it('does not report a named data volume, but reports a named volume for another folder', async () => {
+  const reportOf = async (target: string) =>
+    (await read({ kafka: { volumes: [`data:${target}`] } }, { volumes: { data: null } })).leftOut
+  expect(await reportOf('/var/lib/kafka/data')).toEqual((await read({})).leftOut)
+  expect(await reportOf('/opt/plugins')).toContain('kafka: Loupe does not use the mount /opt/plugins.')
+})
+
 const AVRO = 'io.confluent.connect.avro.AvroConverter'
 const WORKER = 'confluentinc/cp-kafka-connect'
 const helperOf = (image: string, text: string) => ({ image, entrypoint: ['bash', '-c', text] })

@@ -83,6 +83,8 @@ export function reportLeftOver(
       .split(',')
       .map((text) => text.replaceAll(/^[\s"']*(\w+:\/\/)?|[:/].*/gs, ''))
       .every((host) => host !== '' && !ownHosts.includes(host))
+  // The cluster's data directory has the effect of such a volume.
+  service.mounts.useWhere((target, { isNamedVolume = false }) => isNamedVolume && DATA_FOLDER.test(target))
   const unused = Object.entries({
     key: sort('key', service.keys),
     variable: sortUnused(

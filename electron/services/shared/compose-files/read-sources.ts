@@ -198,6 +198,8 @@ export function readCompose(
     docker,
     /** Call this after all plans. */
     reportRest: () => {
+      // This key only declares volumes. The report of a service names its unused mounts.
+      project.use('volumes')
       const keys = sortUnused([project], (name) => CANNOT_MATTER.key.test(name), notes)
       if (keys.length > 0) notes.leaveOut(`Loupe does not use ${keys.join(', ')} at the top of the file.`)
       const ownHosts = [
