@@ -512,7 +512,7 @@ export const localCluster = {
     output: LocalClusterStatus,
   }),
   reset: mutation({
-    doc: 'Stops the cluster, deletes all its data and starts it again. `confirmation` must be the cluster id.',
+    doc: 'Stops the cluster, deletes all its data and starts it again. `confirmation` must be its name.',
     effect: 'destroys-data',
     input: OfCluster.extend({ confirmation: z.string() }),
     output: LocalClusterStatus,

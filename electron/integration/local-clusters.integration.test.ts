@@ -169,11 +169,11 @@ it('does not mark a dead letter as sent back because a restore has reused its of
 })
 
 it('does not reset a cluster if that is cancelled while it waits for another operation', async () => {
-  const { clusterId } = await local().status(of, context)
+  const { settings } = await local().status(of, context)
   const restart = local().setRacks({ ...of, racks: [] }, context)
   const controller = new AbortController()
   await new Promise(setImmediate)
-  const reset = local().reset({ ...of, confirmation: clusterId ?? '' }, controller)
+  const reset = local().reset({ ...of, confirmation: settings.name }, controller)
   controller.abort('cancelled')
   await expect(reset).rejects.toBe('cancelled')
   await restart
@@ -322,4 +322,18 @@ it('deletes a cluster with its data, snapshots, passwords and connection', async
     { name: 'unused' },
   ])
   await expect(local().start(of, context)).rejects.toMatchObject({ code: 'not-found' })
+})
+
+it('deletes all data of a stopped cluster after its name is typed, and refuses its id', async () => {
+  const created = await local().create({ ...SETTINGS, name: 'Scratch' }, context)
+  const connectionId = created.connectionId as ConnectionId // validated by the service
+  const { clusterId, nodes } = await local().start({ connectionId }, context)
+  await local().stop({ connectionId }, context)
+  const marker = path.join(nodes[0]?.dataDirectory ?? expect.unreachable(), 'marker')
+  fs.writeFileSync(marker, '')
+  const reset = (confirmation: string) => local().reset({ connectionId, confirmation }, context)
+  await expect(reset(clusterId ?? '')).rejects.toMatchObject({ code: 'confirmation-required' })
+  expect(fs.existsSync(marker)).toBe(true)
+  expect(await reset('Scratch')).toMatchObject({ state: 'running' })
+  expect(fs.existsSync(marker)).toBe(false)
 })

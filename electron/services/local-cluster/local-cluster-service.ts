@@ -81,7 +81,7 @@ export function createLocalClusterService(
     configure: onCluster((cluster, { connectionId: _id, ...change }) => clusters.configure(cluster, change)),
     remove: async ({ connectionId, confirmation }) => {
       const cluster = clusters.get(connectionId)
-      requireConfirmation(confirmation, cluster.settings.read().name, 'name of the cluster')
+      requireConfirmation(confirmation, cluster.settings.read().name)
       if (cluster.file !== null) await dependencies.stopUses(connectionId)
       await clusters.remove(cluster)
       return {}
@@ -102,8 +102,8 @@ export function createLocalClusterService(
     delayRacks: onCluster(({ host }, { delayMs }) => host.actions.delayRacks(delayMs)),
     rack: onCluster(({ host }, { rack, action }) => host.actions.actOnRack(rack, action)),
     reset: inTurn(
-      onCluster(({ host }, { confirmation }) => {
-        requireConfirmation(confirmation, host.cluster?.clusterId, 'cluster id')
+      onCluster(({ host, settings }, { confirmation }) => {
+        requireConfirmation(confirmation, settings.read().name)
         return host.reset()
       }),
     ),
@@ -143,11 +143,15 @@ export function createLocalClusterService(
   return forwardToTerminal(service, clusters)
 }
 
-function requireConfirmation(confirmation: string, expected: string | undefined, what: string): void {
+function requireConfirmation(confirmation: string, expected: string): void {
   if (confirmation !== expected)
-    throw new AppError('confirmation-required', `This deletes all data. Type the ${what} to confirm.`, {
-      detail: { objectName: expected ?? '' },
-    })
+    throw new AppError(
+      'confirmation-required',
+      'This deletes all data. Type the name of the cluster to confirm.',
+      {
+        detail: { objectName: expected ?? '' },
+      },
+    )
 }
 
 /**

@@ -327,7 +327,6 @@ function listMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
       id: 'reset',
       label: 'Delete all data…',
       isDanger: true,
-      disabledReason: status.clusterId === null ? 'Start the cluster first.' : null,
       onSelect: () => onOpen('reset'),
     },
     ...ifAdded({ id: 'delete', label: 'Delete cluster…', isDanger: true, onSelect: () => onOpen('delete') }),
@@ -418,13 +417,13 @@ function ResetDialog({ status, onClose }: ClusterDialogProps) {
       title={`Delete all data of ${status.settings.name}`}
       confirmLabel="Delete all data"
       isDanger
-      nameToType={status.clusterId ?? ''}
+      nameToType={status.settings.name}
       {...mutationProps(reset)}
       onCancel={onClose}
-      onConfirm={(typedClusterId) => reset.mutate(typedClusterId, { onSuccess: onClose })}
+      onConfirm={(name) => reset.mutate(name, { onSuccess: onClose })}
     >
       <p className="secondary">
-        The cluster stops. All topics, records and committed offsets in{' '}
+        {status.state !== 'stopped' && 'The cluster stops. '}All topics, records and committed offsets in{' '}
         <span className="mono">{status.dataDirectory}</span> are deleted permanently. Then the cluster starts
         again. Its snapshots are kept.
       </p>
