@@ -7,6 +7,7 @@ import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Switch, TextField } from '../../ui/text-field.tsx'
+import { containerAccessOf } from './container-access.ts'
 import { useClusterActions } from './queries.ts'
 
 /** The address of Docker's default bridge on Linux. */
@@ -14,28 +15,36 @@ const DOCKER_BRIDGE_HOST = '172.17.0.1'
 
 /** Opens and closes the listener for containers, after a confirmation. */
 export function ContainerSwitch({ onOpened }: { readonly onOpened: () => void }) {
-  const containerBindHost = useLocalCluster()?.settings.containerBindHost ?? null
+  const status = useLocalCluster()
+  const access = status === undefined ? 'off' : containerAccessOf(status)
   const [wantsAccess, setWantsAccess] = useState<boolean | null>(null)
-  const hint = containerBindHost === null ? undefined : `Listens for containers on ${containerBindHost}`
+  const hint = status?.containers ? `Containers reach Kafka at ${status.containers.bootstrap}` : undefined
   return (
     <span className="cluster-demo" title={hint}>
       <Switch
         label="Reachable from containers"
-        isChecked={containerBindHost !== null}
-        onChange={setWantsAccess}
+        isChecked={access !== 'off'}
+        onChange={(isChecked) => setWantsAccess(isChecked || access === 'required')}
       />
       {wantsAccess !== null && (
-        <ContainerDialog wantsAccess={wantsAccess} onOpened={onOpened} onClose={() => setWantsAccess(null)} />
+        <ContainerDialog
+          isRequired={access === 'required'}
+          wantsAccess={wantsAccess}
+          onOpened={onOpened}
+          onClose={() => setWantsAccess(null)}
+        />
       )}
     </span>
   )
 }
 
 function ContainerDialog({
+  isRequired,
   wantsAccess,
   onOpened,
   onClose,
 }: {
+  readonly isRequired: boolean
   readonly wantsAccess: boolean
   readonly onOpened: () => void
   readonly onClose: () => void
@@ -48,12 +57,13 @@ function ContainerDialog({
   const isValid = Settings.shape.containerBindHost.safeParse(bindHost).success
   const onSuccess = () => {
     onClose()
-    if (wantsAccess) onOpened()
+    if (wantsAccess && !isRequired) onOpened()
   }
+  const openTitle = isRequired ? 'Change the address for containers' : 'Let containers connect'
   return (
     <ConfirmDialog
       name="local-cluster/container"
-      title={wantsAccess ? 'Let containers connect' : 'Close the listener for containers'}
+      title={wantsAccess ? openTitle : 'Close the listener for containers'}
       confirmLabel="Restart cluster"
       {...mutationProps(allowContainers)}
       onCancel={onClose}
@@ -61,10 +71,18 @@ function ContainerDialog({
     >
       {wantsAccess && (
         <>
-          <p className="secondary">
-            The brokers and the schema registry open a second port, which containers reach at{' '}
-            <span className="mono">host.docker.internal</span>. Programs on this machine keep their addresses.
-          </p>
+          {isRequired ? (
+            <p className="secondary">
+              The listener for containers stays open, because the Compose file or a flag of{' '}
+              <span className="mono">loupe cluster</span> requires it. You can change its address.
+            </p>
+          ) : (
+            <p className="secondary">
+              The brokers and the schema registry open a second port, which containers reach at{' '}
+              <span className="mono">host.docker.internal</span>. Programs on this machine keep their
+              addresses.
+            </p>
+          )}
           <Segmented
             label="Containers run in"
             value={runtime}

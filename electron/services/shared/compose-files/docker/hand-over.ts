@@ -29,7 +29,7 @@ export function handOver(
     replaceFileSync(name, copy.text, { mode: fs.statSync(copy.source).mode & 0o777 })
   const names = plan.services.map(({ name }) => name)
   const bind = isInApp
-    ? 'turn on "Reachable from containers"'
+    ? 'click "Reachable from containers", and choose Docker Engine'
     : 'start Loupe with --container-bind 172.17.0.1'
   const needsBridge =
     process.platform === 'linux' && isLoopbackAddress(access.bindHost) && plan.clients.length > 0
