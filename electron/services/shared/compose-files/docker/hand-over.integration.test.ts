@@ -88,9 +88,9 @@ it('names every remaining service, and what it could not redirect', () => {
   expect(report.toSpliced(1, 1)).toEqual([
     `Loupe does not run ${NAMES.join(', ')}. This command starts them against this cluster:`,
     'ui: it cannot reach zookeeper:2181, because Loupe has no such port.',
-    expect.stringMatching(/^register: it gets a copy of .*register.sh/),
     expect.stringMatching(`^app: in JAAS, replace kafka:29092 with ${FIRST}. `),
     expect.stringMatching(`^app: in OPTIONS, replace kafka:29092 with ${FIRST}. `),
+    expect.stringMatching(/^register: it gets a copy of .*register.sh/),
     expect.stringMatching(/^baked: the file gives no address of Kafka/),
     `Containers reach Kafka at ${FIRST},${SECOND}.`,
   ])
@@ -128,7 +128,7 @@ it("gives a container whose image contains the address the broker's own name and
   expect(remarks).toEqual([])
 })
 
-async function planBuiltService({ innerPort = 9_092, dockerfile = '', port = 0 }) {
+async function planBuiltService({ innerPort = 9_092, dockerfile = '', port = 0, others = '' }) {
   const context = createTemporaryFolder()
   fs.writeFileSync(path.join(context, 'Dockerfile'), dockerfile)
   fs.writeFileSync(path.join(context, 'docker.yaml'), `brokers: kafka:${innerPort}`)
@@ -136,7 +136,7 @@ async function planBuiltService({ innerPort = 9_092, dockerfile = '', port = 0 }
     path.join(context, 'compose.yaml'),
     `services:${broker('kafka', 39_094).replace('29092', String(innerPort))}
   zookeeper: { image: zookeeper }
-  app: { build: ., depends_on: [kafka] }`,
+  app: { build: ., depends_on: [kafka] }${others}`,
   )
   const containers = { bindHost: '127.0.0.1', ...(port > 0 && { port }) }
   const { docker, listeners } = await readDeployment(
@@ -172,6 +172,14 @@ it.each([
   expect([...copies.values()]).toMatchObject(
     target === null ? [] : [{ target, text: `brokers: host.docker.internal:${port}` }],
   )
+})
+
+it('reports a file once if several services get a copy of it', async () => {
+  const { remarks } = await planBuiltService({
+    dockerfile: 'FROM go\nCOPY docker.yaml /app/',
+    others: '\n  worker: { build: . }',
+  })
+  expect(remarks).toEqual([expect.stringMatching(/^app, worker: each gets a copy of .*docker\.yaml/)])
 })
 
 describe(

@@ -29,6 +29,7 @@ export interface Override {
 export function planOverride(plan: DockerPlan, access: ContainerAccess, folder: string): Override {
   const copies = new Map<string, FileCopy>()
   const remarks: string[] = []
+  const namesBySource = new Map<string, string[]>()
   const lostNames: string[] = []
   const clientNames = new Set<string>()
   // These names reach the cluster unchanged, because a broker of Loupe has their port.
@@ -43,9 +44,7 @@ export function planOverride(plan: DockerPlan, access: ContainerAccess, folder: 
     const volumes = redirection.copies.map((copy) => {
       const source = path.join(folder, `${copies.size + 1}-${path.basename(copy.source)}`)
       copies.set(source, copy)
-      remarks.push(
-        `${name}: it gets a copy of ${copy.source} with Loupe's addresses, which each start of the cluster renews.`,
-      )
+      namesBySource.set(copy.source, [...(namesBySource.get(copy.source) ?? []), name])
       return { type: 'bind', source: escapeDollars(source), target: escapeDollars(copy.target) }
     })
     remarks.push(...redirection.remarks.map((sentence) => `${name}: ${sentence}`))
@@ -63,6 +62,10 @@ export function planOverride(plan: DockerPlan, access: ContainerAccess, folder: 
       fields: { ...detach(service, plan), ...redirection.fields, ...(volumes.length > 0 && { volumes }) },
     }
   })
+  for (const [source, names] of namesBySource)
+    remarks.push(
+      `${names.join(', ')}: ${names.length > 1 ? 'each' : 'it'} gets a copy of ${source} with Loupe's addresses, which each start of the cluster renews.`,
+    )
   if (lostNames.length > 0 && brokerHosts.length === 0)
     remarks.push(
       `${lostNames.join(', ')}: the file gives no address of Kafka. Loupe does not serve an address that is in the image or in a mounted folder. Replace that address with ${access.brokers.join()}, or pass its port to loupe cluster --container-port.`,
