@@ -57,7 +57,7 @@ import {
 } from './offsets.ts'
 import { OFFSETS_TOPIC } from './offsets-topic.ts'
 import type { TransactionalProducer } from './records.ts'
-import { type CommittingClient, findRestoreRefusal } from './restore-refusal.ts'
+import { type CommittingClient, FormerMembers, findRestoreRefusal } from './restore-refusal.ts'
 import { GroupShard } from './shard.ts'
 import type { ShareRequestHandler } from './share/share-requests.ts'
 import { type HeartbeatResult } from './streams/streams-requests.ts'
@@ -86,6 +86,7 @@ export interface CommitRequest extends Committer {
 
 /** The group coordinator of one broker. */
 export class GroupCoordinator implements LeadershipListener {
+  readonly formerMembers = new FormerMembers(() => this.listMembers())
   readonly commits: Meter
   /** Completed rebalances of classic groups. */
   readonly rebalances: Meter
@@ -153,18 +154,18 @@ export class GroupCoordinator implements LeadershipListener {
     return this.#shards.loadedShards().flatMap((shard) => shard.listCommitsWithoutMembers())
   }
 
-  /** The members of the groups that this broker coordinates. */
+  /** The members of the groups that this broker coordinates, without those of a snapshot. */
   listMembers(): ConsumerPositions['members'] {
-    return this.#shards
-      .loadedShards()
-      .flatMap((shard) =>
-        [...shard.groupIds()].flatMap((groupId) =>
+    return this.#shards.loadedShards().flatMap((shard) =>
+      [...shard.groupIds()]
+        .filter((groupId) => !shard.hasRestoredMembers(groupId))
+        .flatMap((groupId) =>
           (shard.groupsContaining(groupId)?.listClientIds(groupId) ?? []).map((clientId) => ({
             groupId,
             clientId,
           })),
         ),
-      )
+    )
   }
 
   /**
@@ -461,7 +462,11 @@ export class GroupCoordinator implements LeadershipListener {
       nowMs: this.#options.runtime.clock.nowMs(),
       maxMetadataBytes: this.#options.settings().offsetMetadataMaxBytes,
       findRefusal: (offset, storedOffset) =>
-        findRestoreRefusal(this.#options.image, request, { offset, storedOffset }),
+        findRestoreRefusal(this.#options.image, request, {
+          offset,
+          storedOffset,
+          nowMs: this.#options.runtime.clock.nowMs(),
+        }),
     })
   }
 

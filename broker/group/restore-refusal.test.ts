@@ -3,7 +3,7 @@ import { ClusterImage } from '../metadata/cluster-image.ts'
 import { RestoreImage } from '../metadata/restore.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import { NO_EXPIRY } from './records.ts'
-import { findRestoreRefusal, isFetchOfFormerMember } from './restore-refusal.ts'
+import { FormerMembers, findRestoreRefusal } from './restore-refusal.ts'
 
 const PARTITION = { topic: 'orders', partition: 0 }
 const image = new ClusterImage()
@@ -30,6 +30,7 @@ const OLD_CONSUMER = {
   leaderEpoch: -1,
   savedOffset: 5,
   commitTimestamp: 999,
+  nowMs: 2_000,
 }
 
 it.each([
@@ -48,12 +49,18 @@ it.each([
     'UNKNOWN_MEMBER_ID',
   ],
   ['a reader of another library', { clientId: 'reader', softwareName: 'unknown' }, null],
+  ['its rewind', { clientId: 'worker', softwareName: 'unknown', offset: 0 }, 'UNKNOWN_MEMBER_ID'],
+  [
+    'a later rewind by a tool',
+    { clientId: 'worker', softwareName: 'unknown', offset: 0, nowMs: 61_000 },
+    null,
+  ],
   ['a member', { generationId: 1 }, null],
   ['a new leader epoch', { leaderEpoch: 10_000 }, null],
   ['a member with a discarded epoch', { generationId: 1, leaderEpoch: 0 }, 'ILLEGAL_GENERATION'],
   ['epoch 0 from another library', { softwareName: 'sarama', leaderEpoch: 0 }, null],
 ])('decides on %s', (_name, difference, error) => {
-  const { generationId, offset, leaderEpoch, savedOffset, commitTimestamp, ...client } = {
+  const { generationId, offset, leaderEpoch, savedOffset, commitTimestamp, nowMs, ...client } = {
     ...OLD_CONSUMER,
     ...difference,
   }
@@ -65,7 +72,7 @@ it.each([
     expireTimestamp: NO_EXPIRY,
     topicId: ZERO_UUID,
   }
-  const offsets = { offset: { ...PARTITION, offset, leaderEpoch, metadata: '' }, storedOffset }
+  const offsets = { offset: { ...PARTITION, offset, leaderEpoch, metadata: '' }, storedOffset, nowMs }
   expect(findRestoreRefusal(image, { groupId: 'billing', generationId, client }, offsets)).toBe(error)
 })
 
@@ -75,9 +82,18 @@ it.each([
   ['a member that has joined again', { joined: ['app'] }, false],
   ['one of two members with the same client id', { clientId: 'worker', joined: ['worker'] }, true],
   ['a reader without a group', { clientId: 'reader' }, false],
-  ['a member that never joins again', { nowMs: 11_000 }, false],
+  ['a member after a slow start', { firstFetchAtMs: 20_000, nowMs: 29_000 }, true],
+  ['a member that never joins again', { nowMs: 12_000 }, false],
+  ['a client long after the restore', { firstFetchAtMs: 61_000, nowMs: 61_000 }, false],
 ])('decides whether to hold back the fetch of %s', (_name, difference, isHeld) => {
-  const { joined, nowMs, ...client } = { ...OLD_CONSUMER, joined: [], nowMs: 2_000, ...difference }
+  const { joined, firstFetchAtMs, nowMs, ...client } = {
+    ...OLD_CONSUMER,
+    joined: [],
+    firstFetchAtMs: 2_000,
+    ...difference,
+  }
   const listMembers = () => joined.map((clientId) => ({ groupId: 'billing', clientId }))
-  expect(isFetchOfFormerMember(image, client, { nowMs, listMembers })).toBe(isHeld)
+  const formerMembers = new FormerMembers(listMembers)
+  formerMembers.mustRejoin(image, client, firstFetchAtMs)
+  expect(formerMembers.mustRejoin(image, client, nowMs)).toBe(isHeld)
 })

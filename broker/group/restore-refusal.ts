@@ -6,7 +6,9 @@ import type { ErrorName } from '../wire/schema/errors.ts'
 import type { OffsetToCommit } from './offsets.ts'
 import type { StoredOffset } from './records.ts'
 
-/** Covers the wait before a client connects again, and the usual interval of its heartbeats. */
+/** A member that still runs has noticed the restore after this time, because its session would have ended. */
+const NOTICE_MS = 60_000
+/** Covers the search for the coordinator, and the usual interval of a member's heartbeats. */
 const REJOIN_MS = 10_000
 
 /** What the connection of a commit shows about its client. */
@@ -30,7 +32,12 @@ export function findRestoreRefusal(
   {
     offset,
     storedOffset,
-  }: { readonly offset: OffsetToCommit; readonly storedOffset: StoredOffset | undefined },
+    nowMs,
+  }: {
+    readonly offset: OffsetToCommit
+    readonly storedOffset: StoredOffset | undefined
+    readonly nowMs: number
+  },
 ): ErrorName | null {
   if (hasDiscardedEpoch(image, commit, offset))
     return commit.generationId < 0 ? 'UNKNOWN_MEMBER_ID' : 'ILLEGAL_GENERATION'
@@ -38,35 +45,57 @@ export function findRestoreRefusal(
   // Once the group has committed for the partition, its consumer has found its place in the new log.
   if (storedOffset !== undefined && storedOffset.commitTimestamp >= image.restore.record.restoredAtMs)
     return null
+  // Its position can be the start of the log, after OFFSET_OUT_OF_RANGE.
+  if (isRecent(image, nowMs) && wasMemberOfOtherLibrary(image, commit)) return 'UNKNOWN_MEMBER_ID'
   if (offset.offset <= (storedOffset?.offset ?? 0)) return null // it cannot make the group skip a record
   return isPositionOfOldConsumer(image, commit, offset) ? 'UNKNOWN_MEMBER_ID' : null
 }
 
 /**
- * True if a fetch probably comes from a member that has not noticed the restore. It would process records from its old
+ * Recognises the fetches of members that have not noticed the restore. Such a member would process records from its old
  * position, or from the start after OFFSET_OUT_OF_RANGE, and then again from the saved offset when it has joined.
- * `listMembers` returns the members that this broker coordinates. Other brokers learn nothing of a join, so they wait
- * for `REJOIN_MS`.
  */
-export function isFetchOfFormerMember(
-  { restore }: ClusterImage,
-  { clientId, firstCorrelationId }: Pick<CommittingClient, 'clientId' | 'firstCorrelationId'>,
-  {
-    nowMs,
-    listMembers,
-  }: { readonly nowMs: number; readonly listMembers: () => ConsumerPositions['members'] },
-): boolean {
-  const { restoredAtMs, readers, members } = restore.record
-  if (nowMs < restoredAtMs || nowMs >= restoredAtMs + REJOIN_MS) return false
-  const isOldReader = readers.some(
-    (each) => each.clientId === clientId && each.correlationId < firstCorrelationId,
-  )
-  const formerGroups = members.filter((each) => each.clientId === clientId).map(({ groupId }) => groupId)
-  if (!isOldReader || formerGroups.length === 0) return false
-  const joined = listMembers().filter(
-    (each) => each.clientId === clientId && formerGroups.includes(each.groupId),
-  )
-  return joined.length < formerGroups.length
+export class FormerMembers {
+  readonly #listMembers: () => ConsumerPositions['members']
+  /** When this broker first got such a fetch. A slow start must not use up the time in which the members can join. */
+  #firstFetchAtMs: number | undefined
+
+  /** `listMembers` returns the members that this broker coordinates. Other brokers learn nothing of a join, and wait for `REJOIN_MS`. */
+  constructor(listMembers: () => ConsumerPositions['members']) {
+    this.#listMembers = listMembers
+  }
+
+  mustRejoin(
+    image: ClusterImage,
+    { clientId, firstCorrelationId }: Pick<CommittingClient, 'clientId' | 'firstCorrelationId'>,
+    nowMs: number,
+  ): boolean {
+    if (!isRecent(image, nowMs)) return false
+    const { readers, members } = image.restore.record
+    const isOldReader = readers.some(
+      (each) => each.clientId === clientId && each.correlationId < firstCorrelationId,
+    )
+    const formerGroups = members.filter((each) => each.clientId === clientId).map(({ groupId }) => groupId)
+    if (!isOldReader || formerGroups.length === 0) return false
+    this.#firstFetchAtMs ??= nowMs
+    if (nowMs >= this.#firstFetchAtMs + REJOIN_MS) return false
+    const joined = this.#listMembers().filter(
+      (each) => each.clientId === clientId && formerGroups.includes(each.groupId),
+    )
+    return joined.length < formerGroups.length
+  }
+}
+
+function isRecent({ restore }: ClusterImage, nowMs: number): boolean {
+  const { restoredAtMs } = restore.record
+  return nowMs >= restoredAtMs && nowMs < restoredAtMs + NOTICE_MS
+}
+
+/** aiokafka commits without membership when it learns that it was removed. Java and librdkafka do not. */
+function wasMemberOfOtherLibrary({ restore }: ClusterImage, { groupId, client }: Commit): boolean {
+  if (client === undefined || client.hasFetchedOffsets || libraryOf(client.softwareName) !== null)
+    return false
+  return restore.record.members.some((each) => each.groupId === groupId && each.clientId === client.clientId)
 }
 
 function hasDiscardedEpoch(
@@ -86,18 +115,18 @@ function hasDiscardedEpoch(
  * committed offsets first.
  */
 function isPositionOfOldConsumer(
-  { restore }: ClusterImage,
-  { groupId, client }: Commit,
+  image: ClusterImage,
+  commit: Commit,
   { topic, partition, offset }: OffsetToCommit,
 ): boolean {
+  const { groupId, client } = commit
   if (client === undefined || client.hasFetchedOffsets) return false
-  const { readers, commits, members } = restore.record
+  const { readers, commits } = image.restore.record
   const isPartition = (entry: { topic: string; partition: number }) =>
     entry.topic === topic && entry.partition === partition
   const lastCommit = commits.find((each) => each.groupId === groupId && isPartition(each))
   if (offset < (lastCommit?.offset ?? 0)) return false
-  // aiokafka commits without membership when it learns that it was removed.
-  const wasMember = members.some((each) => each.groupId === groupId && each.clientId === client.clientId)
+  const wasMember = wasMemberOfOtherLibrary(image, commit)
   return readers.some(
     (reader) =>
       isPartition(reader) &&

@@ -130,6 +130,11 @@ export class GroupShard implements CoordinatorShard {
     return true
   }
 
+  /** True until `removeRestoredMembers` has succeeded, which can take until enough replicas have started. */
+  hasRestoredMembers(groupId: string): boolean {
+    return this.#restoredGroupIds.has(groupId)
+  }
+
   removeAllRestoredMembers(): void {
     for (const groupId of this.#restoredGroupIds) if (!this.removeRestoredMembers(groupId)) return
   }

@@ -1,7 +1,6 @@
 import type { BufferLease } from '../base/buffer-pool.ts'
 import { delay } from '../base/clock.ts'
 import { MIB } from '../base/units.ts'
-import { isFetchOfFormerMember } from '../group/restore-refusal.ts'
 import type { IsolationLevel, Partition } from '../replication/partition.ts'
 import { PartitionReaders } from '../replication/partition-readers.ts'
 import { type FetchRequest, type FetchResponseInput, fetch } from '../wire/generated/fetch.ts'
@@ -128,10 +127,8 @@ function mustRejoinFirst(
   { services, session, clientId }: RequestContext<BrokerServices>,
 ): boolean {
   if (services.image.restore.record.members.length === 0 || followerOf(request) !== null) return false
-  return isFetchOfFormerMember(services.image, session.describeCommitter(clientId), {
-    nowMs: services.runtime.clock.nowMs(),
-    listMembers: () => services.groups.listMembers(),
-  })
+  const nowMs = services.runtime.clock.nowMs()
+  return services.groups.formerMembers.mustRejoin(services.image, session.describeCommitter(clientId), nowMs)
 }
 
 /** Clients expect a response without partitions only with a throttle time. */
