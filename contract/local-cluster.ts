@@ -226,6 +226,8 @@ export const PortOwner = z.object({
   connectionId: ConnectionId.nullable(),
   name: z.string(),
   ports: z.array(z.int()),
+  /** True while the ports are closed, because the cluster is stopped for a snapshot. */
+  isPaused: z.literal(true).optional(),
 })
 export type PortOwner = z.infer<typeof PortOwner>
 

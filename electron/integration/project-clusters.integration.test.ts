@@ -5,12 +5,15 @@ import { expect, it, onTestFinished } from 'vitest'
 import { findFreePorts } from '#broker/ports/free-ports'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionId } from '#contract/values'
+import { openBackend } from '../cli/connection/backend.ts'
+import { TerminalFiles } from '../services/local-cluster/terminal-files.ts'
 import {
   connectKafkaJs,
   createProjectFixture,
   formatComposeFile,
   withAdmin,
 } from '../testing/project-fixture.ts'
+import { connectToTerminal } from '../wiring/connect-to-terminal.ts'
 
 const LIMIT = { timeout: 6 * WAIT_TIMEOUT_MS }
 const POLL = { timeout: WAIT_TIMEOUT_MS }
@@ -184,5 +187,43 @@ it(
     await expect
       .poll(async () => (await loupe.runIn(crm, ['consume', 'leads'])).stdout, POLL)
       .toContain('Ada')
+  },
+)
+
+it(
+  'keeps the ports of a cluster that a snapshot has stopped from the first cluster of the app',
+  LIMIT,
+  async () => {
+    const loupe = createProjectFixture()
+    const [port = 0] = await findFreePorts('127.0.0.1', 1)
+    await loupe.startCluster(loupe.write('shop/compose.yaml', formatComposeFile(port)))
+    await createTopic(port, 'orders')
+    const [file = ''] = fs.readdirSync(path.join(loupe.dataDirectory, 'terminals'))
+    const address = new TerminalFiles(loupe.dataDirectory).read(
+      ConnectionId.parse(path.basename(file, '.json')),
+    )
+    const borrower = address && (await connectToTerminal(address.endpoint))
+    await borrower?.client.terminal.lend({ isReplacing: false })[Symbol.asyncIterator]().next()
+    const app = loupe.start([
+      'app',
+      '--headless',
+      '--no-demo',
+      '--brokers',
+      '1',
+      '--cluster-port',
+      String(port),
+    ])
+    onTestFinished(async () => {
+      if (app.child.kill('SIGINT')) await app.result
+    })
+    await expect.poll(() => app.output.stdout, POLL).toContain('ready at')
+    const { client, close } = await openBackend(loupe.dataDirectory, 'read')
+    onTestFinished(async () => void (await close()))
+    await expect
+      .poll(async () => (await client.localCluster.status({})).portClash, POLL)
+      .toMatchObject({ owners: [{ name: 'shop' }] })
+    borrower?.close() // as if its process had crashed
+    await expect.poll(async () => (await client.localCluster.status({})).state, POLL).toBe('running')
+    expect(await listTopics(port)).toEqual(['orders'])
   },
 )

@@ -105,13 +105,17 @@ async function serveProject(settings: ClusterSettings, { target, resources, stop
   claims.defer(() => server.close())
   const writeAddress = new TerminalFiles(dataDirectory).createWriter(id)
   const endpoint = { port: server.port, token: server.token, version: platform.version }
-  const publish = () =>
+  let ports: number[] = []
+  const publish = () => {
+    // No other cluster may take the ports while this one is stopped for a snapshot.
+    if (host.openPorts.length > 0) ports = host.openPorts
     writeAddress({
       endpoint,
-      facts: readHostFacts(host, core.secrets.connectToken),
+      facts: { ...readHostFacts(host, core.secrets.connectToken), openPorts: ports },
       flagsHash: settings.projectRequest?.flagsHash ?? '',
       line: run.line,
     })
+  }
   cluster.state.update({ startsWithApp: false, wasUp: false })
   publish()
   claims.defer(() => writeAddress(null))

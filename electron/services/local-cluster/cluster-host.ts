@@ -33,7 +33,7 @@ import { type KeptPorts, listFilePorts, listPortUses } from './kept-ports.ts'
 import { NodeActions } from './node-actions.ts'
 import { type HostedClusterOptions, openHostedCluster } from './open-hosted-cluster.ts'
 import { planContainers } from './plan-containers.ts'
-import { findPortClash, type WantedPorts } from './port-clash.ts'
+import { findPortClash, type WantedPorts, waitForOwners } from './port-clash.ts'
 import { readProjectPorts, withPortAdvice } from './project-files.ts'
 import { TrafficLog } from './traffic.ts'
 import { withClusterErrors } from './with-cluster-errors.ts'
@@ -483,11 +483,12 @@ export class ClusterHost {
 
   async #startAll(cluster: LocalCluster, { mayMove = false, isRestart = false }: StartKind): Promise<void> {
     const isFullStart = cluster.state === 'stopped' || cluster.state === 'failed'
-    const { keptPorts, run } = this.#options
+    const { keptPorts, run, clock } = this.#options
     const clash = isFullStart
       ? this.#checkPorts(listFilePorts(this.#deployment), cluster.options.brokerCount)
       : undefined
-    if (clash !== undefined && !(mayMove && clash.canMove)) {
+    const mayLeave = mayMove && clash?.canMove && (await waitForOwners(() => this.#findPortClash(), clock))
+    if (clash !== undefined && !mayLeave) {
       await this.#closeCluster() // the start of a single node would pass this check by
       throw new AppError('cluster-error', clash.message, { detail: { isPortClash: true } })
     }

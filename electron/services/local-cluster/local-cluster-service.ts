@@ -140,7 +140,16 @@ export function createLocalClusterService(
       yield* readLogs(clusters.get(connectionId).host, nodeId, signal)
     },
   }
-  return forwardToTerminal(service, clusters)
+  const forwarding = forwardToTerminal(service, clusters)
+  return {
+    ...forwarding,
+    reset: async (input, context) => {
+      await forwarding.reset(input, context)
+      const cluster = clusters.get(input.connectionId)
+      clusters.setSnapshotJob(cluster, null) // its result describes the deleted data
+      return clusters.statusOf(cluster)
+    },
+  }
 }
 
 function requireConfirmation(confirmation: string, expected: string): void {

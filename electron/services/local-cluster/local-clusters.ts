@@ -334,15 +334,16 @@ export class LocalClusters {
   /** The clusters that this process or a `loupe cluster` runs. */
   listPortOwners(): PortOwner[] {
     return this.list()
-      .map(({ id, settings, facts }) => ({
+      .map(({ id, settings, facts, terminal }) => ({
         connectionId: id,
         name: settings.read().name,
         ports: facts.openPorts,
+        ...(terminal?.address?.facts.bootstrapServers === '' && { isPaused: true as const }),
       }))
       .filter(({ ports }) => ports.length > 0)
   }
 
-  setSnapshotJob(cluster: ManagedCluster, jobId: string): void {
+  setSnapshotJob(cluster: ManagedCluster, jobId: string | null): void {
     cluster.snapshotJobId = jobId
     this.notify(cluster.id)
   }

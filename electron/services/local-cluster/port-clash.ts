@@ -1,5 +1,9 @@
 /** Finds the running clusters of Loupe that have ports which another one needs. */
+import type { Clock } from '#broker/base/clock'
+import { waitUntil } from '#broker/base/wait-until'
 import type { PortClash, PortOwner } from '#contract/local-cluster'
+
+const RETURN_WAIT = { timeoutMs: 60_000, intervalMs: 100 }
 
 export interface WantedPorts {
   /** The user or a file has chosen them. */
@@ -29,4 +33,13 @@ export function findPortClash(
     message: sentences.join(' '),
     canMove: !owners.some(({ ports }) => ports.some((port) => fixed.includes(port))),
   }
+}
+
+/**
+ * A cluster that moves takes whatever is free, so it must wait while the owner of its ports is stopped for a snapshot.
+ * Returns false if that owner does not return in time.
+ */
+export function waitForOwners(findClash: () => PortClash | undefined, clock: Clock): Promise<boolean> {
+  const areOpen = () => !findClash()?.owners.some(({ isPaused }) => isPaused)
+  return waitUntil(areOpen, { ...RETURN_WAIT, clock })
 }

@@ -35,11 +35,18 @@ export function createSnapshotMethods(
       return startJob(cluster, `Save snapshot ${name}`, async (context) => {
         const fail = explain('The snapshot was not saved.')
         await requireSpaceBeforeStop(cluster, 0).catch(fail)
-        await cluster.host.whileStopped('read', ({ directory, brokers }) => {
-          const remotePlace = describePlace(cluster.settings.read().remoteTier)
-          const facts = { name, brokerCount: brokers.length, createdAtMs: clock.nowMs(), remotePlace }
-          return cluster.snapshots.save(directory, facts, context).catch(fail)
-        })
+        let isSaved = false
+        await cluster.host
+          .whileStopped('read', async ({ directory, brokers }) => {
+            const remotePlace = describePlace(cluster.settings.read().remoteTier)
+            const facts = { name, brokerCount: brokers.length, createdAtMs: clock.nowMs(), remotePlace }
+            await cluster.snapshots.save(directory, facts, context).catch(fail)
+            isSaved = true
+          })
+          .catch((cause: unknown) => {
+            if (!isSaved) throw cause
+            return explain('The snapshot is saved, but the cluster did not start again.')(cause)
+          })
         return 'The snapshot is saved.'
       })
     },
