@@ -7,6 +7,7 @@
  * `connectors/mirror/`, and `broker/launch/run-mirror.ts` runs a MirrorMaker 2 file.
  */
 export { type ConfigRemark, checkConfig, toPortableConfig } from './checks/check-config.ts'
+export { type Addition, completeConfig } from './checks/complete-config.ts'
 export { JAVA_DIFFERENCES } from './checks/java-differences.ts'
 export {
   CheckedSide,
@@ -35,6 +36,7 @@ export {
   withoutAllowed,
 } from './connectors/mirror/index.ts'
 export { readSettingValues, withoutNulls } from './rest/rest-body.ts'
+export { hasGroupOffsets, listCompactedTopics } from './runtime/sink-facts.ts'
 export { splitList } from './settings.ts'
 export { hideSecrets } from './system/config-providers.ts'
 export { readHostEnvironment } from './system/host-environment.ts'

@@ -11,6 +11,7 @@ import type { OpenService, ServiceContext } from '../service.ts'
 import { ServiceGuard } from '../service-guard.ts'
 import { JavaWorker } from './java/java-worker.ts'
 import { connectorRoutes } from './rest/connector-routes.ts'
+import { creationRoutes } from './rest/creation-routes.ts'
 import { javaRoutes } from './rest/java-routes.ts'
 import { loggerRoutes } from './rest/logger-routes.ts'
 import { offsetRoutes } from './rest/offset-routes.ts'
@@ -77,7 +78,15 @@ export async function openConnect(
   )
   const guard = security && new ServiceGuard(security, { readAcls: () => client.admin.describeAcls(), clock })
   const topic = readWorkerNames(options).configTopic
-  const routes = [pluginRoutes, connectorRoutes, offsetRoutes, snapshotRoutes, loggerRoutes, javaRoutes]
+  const routes = [
+    pluginRoutes,
+    creationRoutes,
+    connectorRoutes,
+    offsetRoutes,
+    snapshotRoutes,
+    loggerRoutes,
+    javaRoutes,
+  ]
     .flatMap((list) => list(worker))
     .map(
       (route): HttpRoute => ({

@@ -68,7 +68,8 @@ export function listWorkerConverters(properties: Config = {}): Config {
   )
 }
 
-function toView(rawConfig: Config, workerConverters: Config): ConfigView {
+/** Returns a config with its plugins. */
+export function toView(rawConfig: Config, workerConverters: Config): ConfigView {
   const config: Config = Object.fromEntries(
     Object.entries(rawConfig).flatMap(([name, value]) => (value.trim() === '' ? [] : [[name, value.trim()]])),
   )

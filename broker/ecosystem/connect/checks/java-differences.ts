@@ -65,7 +65,7 @@ function needs(own: Config, [setting, value]: readonly [string, string], message
 }
 
 /** Returns the settings that give a connector the converter that it gets from its worker. */
-function nameConverter({ config, connector, workerConverters }: ConfigView, setting: string): Config {
+export function nameConverter({ config, connector, workerConverters }: ConfigView, setting: string): Config {
   if (config[setting] !== undefined) return {}
   const inherited = Object.entries(workerConverters).filter(
     ([name]) => name.startsWith(setting) && !config[name],

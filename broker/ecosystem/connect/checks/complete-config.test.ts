@@ -1,0 +1,150 @@
+import { describe, expect, it } from 'vitest'
+import type { Config } from '../settings.ts'
+import { checkConfig } from './check-config.ts'
+import { type CompletionFacts, completeConfig } from './complete-config.ts'
+
+const FACTS: CompletionFacts = {
+  workerConverters: {},
+  connectors: [],
+  compactedTopics: [],
+  database: { hasSlot: false, publications: [] },
+}
+const JAVA = { workerConverters: null, database: null }
+const TEXT = { 'value.converter': 'StringConverter' }
+const CAPTURE = {
+  ...TEXT,
+  name: 'source',
+  'connector.class': 'io.debezium.connector.postgresql.PostgresConnector',
+  'plugin.name': 'pgoutput',
+  'topic.prefix': 'shop',
+}
+const FILTERED = { ...CAPTURE, 'table.include.list': 'public.orders' }
+const SINK = {
+  ...TEXT,
+  name: 'sink',
+  'connector.class': 'io.confluent.connect.jdbc.JdbcSinkConnector',
+  topics: 'shop.public.orders',
+}
+const UNWRAP = { transforms: 'u', 'transforms.u.type': 'io.debezium.transforms.ExtractNewRecordState' }
+const BY_KEY = { 'insert.mode': 'upsert', 'pk.mode': 'record_key', 'delete.enabled': 'true' }
+const MODE = { 'publication.autocreate.mode': 'filtered' }
+const OWN = { ...MODE, 'publication.name': 'debezium_tables' }
+
+function add(config: Config, facts: Partial<CompletionFacts> = {}): Config {
+  const additions = completeConfig(config, { ...FACTS, ...facts })
+  return Object.fromEntries(additions.flatMap(({ settings }) => Object.entries(settings)))
+}
+const beside = (config: Config, topics: string[] = []) => ({ connectors: [{ config, topics }] })
+
+describe('null', () => {
+  const file = { name: 'file', 'connector.class': 'FileStreamSink', topics: 'a' }
+
+  it('names the converter of the worker with its settings, so that Java reads them', () => {
+    const workerConverters = { 'value.converter': 'JsonConverter', 'value.converter.schemas.enable': 'false' }
+    expect(add(file, { workerConverters })).toEqual({
+      ...workerConverters,
+      'value.converter.replace.null.with.default': 'false',
+    })
+    expect(add(file, JAVA)).toEqual({})
+  })
+
+  it('is kept by Avro, and by each transform that reads the setting on Java', () => {
+    const config = {
+      ...file,
+      'value.converter': 'io.confluent.connect.avro.AvroConverter',
+      transforms: 'a,b,c',
+      'transforms.a.type': 'ReplaceField$Value',
+      'transforms.b.type': 'Flatten$Value',
+      'transforms.c.type': 'RegexRouter',
+    }
+    expect(add(config)).toEqual({
+      'value.converter.ignore.default.for.nullables': 'true',
+      'transforms.a.replace.null.with.default': 'false',
+    })
+  })
+})
+
+describe('a sink', () => {
+  it('writes by key if its topics contain changes', () => {
+    expect(add({ ...SINK, ...UNWRAP })).toMatchObject(BY_KEY)
+    expect(add(SINK, beside(CAPTURE))).toEqual(BY_KEY)
+    expect(add({ ...SINK, topics: 'routed' }, beside(CAPTURE, ['routed']))).toEqual(BY_KEY)
+    expect(add({ ...SINK, topics: '', 'topics.regex': String.raw`shop\..*` }, beside(CAPTURE))).toEqual(
+      BY_KEY,
+    )
+    expect(add({ ...SINK, topics: 'totals' }, { compactedTopics: ['totals'] })).toEqual(BY_KEY)
+    expect(add({ ...SINK, 'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector' })).toEqual({
+      'insert.mode': 'upsert',
+      'primary.key.mode': 'record_key',
+      'delete.enabled': 'true',
+    })
+    expect(add({ ...SINK, 'connector.class': 'ElasticsearchSink' }, beside(CAPTURE))).toEqual({
+      'behavior.on.null.values': 'delete',
+    })
+  })
+
+  it('appends other records, including the events of an outbox', () => {
+    expect(add({ ...SINK, topics: 'shopping' }, beside(CAPTURE))).toEqual({})
+    const outbox = { ...CAPTURE, 'transforms.o.type': 'io.debezium.transforms.outbox.EventRouter' }
+    expect(add({ ...SINK, topics: 'events' }, beside(outbox, ['events']))).toEqual({})
+  })
+
+  it.each([
+    [{ 'insert.mode': 'INSERT' }, {}],
+    [{ 'pk.mode': 'kafka' }, {}],
+    [{ 'pk.mode': 'record_value' }, { 'insert.mode': 'upsert' }],
+    [{ 'delete.enabled': 'false' }, { 'insert.mode': 'upsert', 'pk.mode': 'record_key' }],
+  ])('adds only what fits %o', (given, added) => {
+    expect(add({ ...SINK, ...given }, beside(CAPTURE))).toEqual(added)
+  })
+})
+
+describe('a publication', () => {
+  it('belongs to one slot, even if the names of two slots differ only at their end', () => {
+    expect(add(FILTERED)).toEqual(OWN)
+    expect(add(FILTERED, JAVA)).toEqual(OWN)
+    const names = ['a', 'b'].map(
+      (end) => add({ ...FILTERED, 'slot.name': 'x'.repeat(62) + end })['publication.name'],
+    )
+    expect(names.map((name) => name?.length)).toEqual([63, 63])
+    expect(names[0]).not.toBe(names[1])
+  })
+
+  it('has all tables if all are captured, or if the user says so', () => {
+    expect(add(CAPTURE)).toEqual({})
+    expect(add({ ...FILTERED, 'publication.autocreate.mode': 'all_tables' })).toEqual({})
+  })
+
+  it('stays that of an existing slot', () => {
+    expect(add(FILTERED, { database: { hasSlot: true, publications: ['dbz_publication'] } })).toEqual({})
+    expect(add(CAPTURE, { database: { hasSlot: true, publications: ['debezium_tables'] } })).toEqual(OWN)
+  })
+
+  it('that the user names is filtered, unless an administrator has created it', () => {
+    const named = { ...FILTERED, 'publication.name': 'p' }
+    const database = { hasSlot: false, publications: ['p'] }
+    expect(add(named)).toEqual(MODE)
+    expect(add(named, { database })).toEqual({})
+    expect(add(named, JAVA)).toEqual({})
+    expect(add(named, { database, ...beside({ ...named, ...MODE, name: 'other' }) })).toEqual(MODE)
+  })
+})
+
+describe('an existing connector', () => {
+  const { 'value.converter': _, 'plugin.name': __, ...capture } = { ...FILTERED, ...UNWRAP }
+
+  it.each([capture, SINK])('keeps what $name got, even if its surroundings have changed', (config) => {
+    const added = add(config, beside({ ...CAPTURE, name: 'deleted' }))
+    expect(added).not.toEqual({})
+    expect(add(config, { ...beside({ ...config, ...added }), database: null })).toEqual(added)
+    expect(checkConfig({ ...config, ...added }).filter(({ level }) => level === 'warning')).toEqual([])
+  })
+
+  it.each([capture, { ...SINK, ...UNWRAP }])('gets no setting that $name lacks', (config) => {
+    expect(add(config, beside(config))).toEqual({})
+  })
+
+  it('keeps its publication when its filter is removed', () => {
+    expect(add(CAPTURE, beside({ ...FILTERED, ...OWN }))).toEqual(OWN)
+  })
+})

@@ -1,0 +1,212 @@
+/**
+ * Completes the config of a new connector where a default of Java gives wrong data. The settings are explicit, so the config
+ * means the same on a Java worker. A setting that the config has is never changed. Connect's own routes do not use this.
+ */
+import { createHash } from 'node:crypto'
+import { type Config, splitList } from '../settings.ts'
+import { toView } from './check-config.ts'
+import type { ConfigView } from './config-view.ts'
+import { nameConverter } from './java-differences.ts'
+
+/** Settings that belong together, and what they achieve. */
+export interface Addition {
+  readonly settings: Config
+  readonly reason: string
+}
+
+/** What a PostgreSQL database has before a capture is created. */
+export interface PublicationFacts {
+  readonly hasSlot: boolean
+  /** Those of `listPublicationNames` that exist. */
+  readonly publications: readonly string[]
+}
+
+/** What is known about the surroundings of a connector. */
+export interface CompletionFacts {
+  /** From `listWorkerConverters`. Null for a Java worker, whose defaults and plugin versions are unknown. */
+  readonly workerConverters: Config | null
+  /** The connectors of the worker, with the topics that they have written. */
+  readonly connectors: readonly { readonly config: Config; readonly topics: readonly string[] }[]
+  readonly compactedTopics: readonly string[]
+  /** Null if the database was not checked. */
+  readonly database: PublicationFacts | null
+}
+
+const REPLACE_NULL = 'replace.null.with.default'
+const DELETE_MODE = 'delete.tombstone.handling.mode'
+const PUBLICATION = 'publication.name'
+const PUBLICATION_MODE = 'publication.autocreate.mode'
+const DEFAULT_PUBLICATION = 'dbz_publication'
+const MAX_IDENTIFIER_LENGTH = 63
+const UNWRAP = /^(ExtractNewRecordState|UnwrapFromEnvelope)$/
+const IGNORES_NULL_SETTING_ON_JAVA = /^(Flatten|EventRouter)/
+const CAPTURE = /(^|\.)(Postgres|MySql|MariaDb|SqlServer|Oracle|Db2)(Connector)?$/
+const TABLE_FILTER = /^(table|schema)\.((in|ex)clude\.list|(white|black)list)$/
+
+/**
+ * Returns the settings to add. If the connector exists, it gets no new setting, but it keeps those that a completion can have
+ * added, so that applying the same file again changes nothing.
+ */
+export function completeConfig(config: Config, facts: CompletionFacts): Addition[] {
+  const view = toView(config, facts.workerConverters ?? {})
+  const current = facts.connectors.find((each) => each.config['name'] === config['name'])?.config
+  const isWanted = ([name, value]: [string, string]) =>
+    !Object.hasOwn(config, name) && (current === undefined || current[name] === value)
+  const additions: Addition[] = [
+    { settings: keepNulls(view, facts, config), reason: 'NULL stays NULL, even in a column with a default.' },
+    {
+      settings: current !== undefined || readsChanges(view, facts) ? writeByKey(view) : {},
+      reason: 'The records are changes of rows, so the sink updates and deletes by key.',
+    },
+    { settings: keepDeletes(view, facts), reason: 'A delete becomes a tombstone, as it must on Java too.' },
+    {
+      settings: usesBuiltInCapture(view, facts) ? { 'plugin.name': 'pgoutput' } : {},
+      reason: 'The connector uses PostgreSQL’s own output plugin.',
+    },
+    {
+      settings: current === undefined ? narrowPublication(view, facts) : keepPublication(view, current),
+      reason: 'The publication contains only the captured tables, so the other tables are not affected.',
+    },
+  ]
+  return additions
+    .map(({ settings, reason }) => ({
+      settings: Object.fromEntries(Object.entries(settings).filter(isWanted)),
+      reason,
+    }))
+    .filter(({ settings }) => Object.keys(settings).length > 0)
+}
+
+/** Returns the publications whose existence matters to `completeConfig`. Empty unless the config captures PostgreSQL. */
+export function listPublicationNames(config: Config): string[] {
+  const view = toView(config, {})
+  if (view.connector.shortName !== 'PostgresConnector') return []
+  const name = view.config[PUBLICATION]
+  return name === undefined ? [toOwnPublication(view.config), DEFAULT_PUBLICATION] : [name]
+}
+
+function keepNulls(view: ConfigView, { workerConverters }: CompletionFacts, rawConfig: Config): Config {
+  // Java reads the settings of a converter only if the connector names the converter.
+  const canName = workerConverters !== null && !Object.hasOwn(rawConfig, 'value.converter')
+  const named = canName ? nameConverter(view, 'value.converter') : {}
+  const converter = view.config['value.converter'] ?? named['value.converter'] ?? ''
+  const transforms = view.steps.filter(
+    ({ plugin, shortName }) =>
+      plugin?.type === 'transformation' &&
+      plugin.config.some(({ name }) => name === REPLACE_NULL) &&
+      !IGNORES_NULL_SETTING_ON_JAVA.test(shortName),
+  )
+  return {
+    ...(/(^|\.)Json(Converter)?$/.test(converter) && {
+      ...named,
+      [`value.converter.${REPLACE_NULL}`]: 'false',
+    }),
+    ...(/^io\.confluent\..*\.(Avro|JsonSchema)Converter$/.test(view.config['value.converter'] ?? '') && {
+      'value.converter.ignore.default.for.nullables': 'true',
+    }),
+    ...Object.fromEntries(transforms.map(({ prefix }) => [prefix + REPLACE_NULL, 'false'])),
+  }
+}
+
+/** Older releases of Debezium refuse this mode, so a Java worker does not get it. */
+function keepDeletes(view: ConfigView, facts: CompletionFacts): Config {
+  if (!runsInLoupe(view, facts)) return {}
+  const steps = view.steps.filter(
+    ({ shortName, own }) => UNWRAP.test(shortName) && !own['delete.handling.mode'] && !own['drop.tombstones'],
+  )
+  return Object.fromEntries(steps.map(({ prefix }) => [prefix + DELETE_MODE, 'delete-to-tombstone']))
+}
+
+function runsInLoupe({ config, connector }: ConfigView, { workerConverters }: CompletionFacts): boolean {
+  return workerConverters !== null && connector.plugin !== undefined && config['loupe.runtime'] !== 'java'
+}
+
+/** True if a record of the sink's topics replaces the earlier records with its key. */
+function readsChanges({ config, steps }: ConfigView, { connectors, compactedTopics }: CompletionFacts) {
+  if (isDebeziumSink(config) || steps.some(({ shortName }) => UNWRAP.test(shortName))) return true
+  // The events of an outbox share the key of their aggregate, and do not replace each other.
+  const captures = connectors.filter(
+    (each) =>
+      CAPTURE.test(each.config['connector.class']?.trim() ?? '') &&
+      !Object.values(each.config).some((value) => value.includes('EventRouter')),
+  )
+  const isCaptured = (topic: string) =>
+    captures.some(({ config: source, topics }) => {
+      const prefix = source['topic.prefix'] ?? source['database.server.name']
+      return topics.includes(topic) || topic.startsWith(`${prefix}${source['topic.delimiter'] ?? '.'}`)
+    })
+  const pattern = config['topics.regex']
+  if (pattern !== undefined) return isCaptured(pattern.replaceAll('[.]', '.').replaceAll(/[\\^(]/g, ''))
+  const topics = splitList(config['topics'])
+  return topics.length > 0 && topics.every((topic) => isCaptured(topic) || compactedTopics.includes(topic))
+}
+
+function isDebeziumSink(config: Config): boolean {
+  return config['connector.class'] === 'io.debezium.connector.jdbc.JdbcSinkConnector'
+}
+
+/** A user who asks for inserts, or for a key that is not the row's, wants a history of the changes. */
+function writeByKey({ config, connector: { shortName } }: ConfigView): Config {
+  const choiceOf = (name: string, fallback: string) => config[name]?.toLowerCase() ?? fallback
+  if (/^(Elastic|Open)searchSinkConnector$/.test(shortName))
+    return choiceOf('key.ignore', 'false') === 'false' ? { 'behavior.on.null.values': 'delete' } : {}
+  if (shortName !== 'JdbcSinkConnector') return {}
+  const keySetting = isDebeziumSink(config) ? 'primary.key.mode' : 'pk.mode'
+  const keyMode = choiceOf(keySetting, 'record_key')
+  if (!/^(upsert|update)$/.test(choiceOf('insert.mode', 'upsert')) || !keyMode.startsWith('record_'))
+    return {}
+  return {
+    'insert.mode': 'upsert',
+    ...(keyMode === 'record_key' && { [keySetting]: keyMode, 'delete.enabled': 'true' }),
+  }
+}
+
+function usesBuiltInCapture(view: ConfigView, facts: CompletionFacts): boolean {
+  return view.connector.shortName === 'PostgresConnector' && runsInLoupe(view, facts)
+}
+
+function narrowPublication(view: ConfigView, facts: CompletionFacts): Config {
+  const { config, connector } = view
+  const { database, connectors } = facts
+  const plugin = config['plugin.name'] ?? (usesBuiltInCapture(view, facts) ? 'pgoutput' : 'decoderbufs')
+  const mode = config[PUBLICATION_MODE]?.toLowerCase()
+  if (connector.shortName !== 'PostgresConnector' || plugin !== 'pgoutput') return {}
+  if (mode !== undefined && mode !== 'filtered') return {}
+  // Without a filter, all tables are captured, and only a publication of all tables includes those that are created later.
+  const isFiltered = mode === 'filtered' || Object.keys(config).some((name) => TABLE_FILTER.test(name))
+  const givenName = config[PUBLICATION]
+  if (givenName !== undefined) {
+    if (database === null) return {}
+    // The list of an administrator's publication stays as it is. That of another capture lacks the tables of this one,
+    // and the built-in connector only adds to it.
+    const isOfCapture = connectors.some(
+      ({ config: other }) => other[PUBLICATION] === givenName && other[PUBLICATION_MODE] === 'filtered',
+    )
+    const isNeeded = database.publications.includes(givenName)
+      ? isOfCapture && runsInLoupe(view, facts)
+      : isFiltered
+    return isNeeded ? { [PUBLICATION_MODE]: 'filtered' } : {}
+  }
+  const ownName = toOwnPublication(config)
+  const own = { [PUBLICATION]: ownName, [PUBLICATION_MODE]: 'filtered' }
+  // PostgreSQL cannot decode the changes in a slot with a publication that is younger than they are.
+  if (database?.hasSlot === true && database.publications.length > 0)
+    return database.publications.includes(ownName) ? own : {}
+  return isFiltered ? own : {}
+}
+
+/** The slot depends on its publication, so the publication stays even if the filters change. */
+function keepPublication({ config, connector }: ConfigView, current: Config): Config {
+  if (connector.shortName !== 'PostgresConnector') return {}
+  const ownName = toOwnPublication(current)
+  const isSame = current[PUBLICATION] === (config[PUBLICATION] ?? ownName)
+  return isSame ? { [PUBLICATION]: ownName, [PUBLICATION_MODE]: 'filtered' } : {}
+}
+
+/** Debezium replaces the tables of a filtered publication, so captures must not share one. Each capture has its own slot. */
+function toOwnPublication(config: Config): string {
+  const slot = config['slot.name']?.trim() || 'debezium'
+  const name = `${slot}_tables`
+  if (name.length <= MAX_IDENTIFIER_LENGTH) return name
+  const suffix = `_${createHash('sha256').update(slot).digest('hex').slice(0, 8)}`
+  return name.slice(0, MAX_IDENTIFIER_LENGTH - suffix.length) + suffix
+}

@@ -1,0 +1,79 @@
+/** The routes that Loupe's own clients call before they create a connector. They change nothing. */
+import { HttpError } from '../../../http/http-error.ts'
+import { jsonReply } from '../../../http/http-reply.ts'
+import type { HttpRequest } from '../../../http/http-request.ts'
+import type { HttpRoute } from '../../../http/http-routes.ts'
+import { getJsonProperty } from '../../../serde/json-text/json-node.ts'
+import { listWorkerConverters } from '../checks/check-config.ts'
+import { completeConfig, listPublicationNames, type PublicationFacts } from '../checks/complete-config.ts'
+import { hasGroupOffsets, listCompactedTopics } from '../runtime/sink-facts.ts'
+import type { ConnectWorker } from '../runtime/worker.ts'
+import type { Config } from '../settings.ts'
+import { callConnector } from './plugin-routes.ts'
+import { readBody, readSettingValues, withoutNulls } from './rest-body.ts'
+
+/** Returns the routes. */
+export function creationRoutes(worker: ConnectWorker): HttpRoute[] {
+  const { client, topics, options } = worker.parts
+  return [
+    {
+      method: 'POST',
+      path: '/loupe/complete',
+      handle: async (request) => {
+        const body = await readBody(request)
+        const config = withoutNulls(readSettingValues(getJsonProperty(body, 'config')))
+        const flag = getJsonProperty(body, 'checksDatabase')
+        const checksDatabase = flag?.kind !== 'boolean' || flag.value
+        await worker.refresh()
+        const connectors = topics.connectorNames().map((name) => ({
+          config: { ...topics.configOf(name), name },
+          topics: topics.activeTopicsOf(name).map(([topic]) => topic),
+        }))
+        const additions = completeConfig(config, {
+          workerConverters: listWorkerConverters(options.properties),
+          connectors,
+          compactedTopics: await listCompactedTopics(client, config),
+          database: checksDatabase ? await readPublicationFacts(worker, request, config) : null,
+        })
+        return jsonReply({ additions })
+      },
+    },
+    {
+      method: 'POST',
+      path: '/loupe/old-offsets',
+      handle: async (request) => {
+        const config = withoutNulls(readSettingValues(getJsonProperty(await readBody(request), 'config')))
+        const name = config['name'] ?? ''
+        await worker.refresh()
+        const hasOffsets =
+          topics.configOf(name) === undefined &&
+          ((await topics.readOffsets(name)).length > 0 || (await hasGroupOffsets(client, config)))
+        return jsonReply({ hasOffsets })
+      },
+    },
+  ]
+}
+
+/** Returns null for another connector, and if the database cannot be checked. */
+async function readPublicationFacts(
+  worker: ConnectWorker,
+  request: HttpRequest,
+  config: Config,
+): Promise<PublicationFacts | null> {
+  const publications: string[] = []
+  let hasSlot: boolean | null = null
+  for (const name of listPublicationNames(config)) {
+    // In this mode, the check has a finding about the publication only if it is missing.
+    const probe = { ...config, 'publication.name': name, 'publication.autocreate.mode': 'disabled' }
+    const findings = await callConnector(worker, { request, config: probe }, (connector, ...args) =>
+      connector.inspect?.(...args),
+    ).catch((error: unknown) => {
+      if (error instanceof HttpError && error.status === 400) return undefined // the validation reports it
+      throw error
+    })
+    if (findings === undefined) return null
+    hasSlot = findings.some(({ retainedBytes }) => retainedBytes !== undefined)
+    if (!findings.some(({ setting }) => setting === 'publication.name')) publications.push(name)
+  }
+  return hasSlot === null ? null : { hasSlot, publications }
+}
