@@ -18,8 +18,15 @@ const Connectors = z.record(
   z.object({ status: Status, info: z.object({ config: z.record(z.string(), z.string()) }) }),
 )
 const Plugins = z.array(z.object({ class: z.string(), type: z.string(), version: z.string() }))
+const Completion = z.object({
+  additions: z.array(z.object({ settings: z.record(z.string(), z.string()), reason: z.string() })),
+})
+const OldOffsets = z.object({ hasOffsets: z.boolean() })
 
-/** CREATE CONNECTOR. */
+/** A property of the statement, which the connector does not get. */
+const OFFSETS_PROPERTY = 'loupe.offsets'
+
+/** CREATE CONNECTOR. The worker completes the config with its safe settings. */
 export async function createConnector(
   server: KsqlServer,
   { name, ifNotExists, properties }: StatementOf<'createConnector'>,
@@ -27,9 +34,43 @@ export async function createConnector(
   server.topics.checkWritable('create a connector')
   if (ifNotExists && (await call(server, { path: pathOf(name.text) })) !== null)
     return warning(`The connector ${name.text} exists already.`)
-  const config = toConnectorConfig(properties)
-  const info = await call(server, { method: 'POST', path: 'connectors', body: { name: name.text, config } })
-  return { entity: { '@type': 'connector_info', info }, message: `Created the connector ${name.text}.` }
+  const { [OFFSETS_PROPERTY]: offsets, ...draft } = toConnectorConfig(properties)
+  if (offsets !== undefined && offsets !== 'continue' && offsets !== 'start-over')
+    throw new KsqlError(`'${OFFSETS_PROPERTY}' must be 'continue' or 'start-over'.`, name.span)
+  // A Java worker has neither route.
+  const ask = (path: string) =>
+    call(server, { method: 'POST', path, body: { config: { ...draft, name: name.text } } })
+  const hasOffsets = OldOffsets.nullable().parse(await ask('loupe/old-offsets'))?.hasOffsets
+  if (hasOffsets && offsets === undefined)
+    throw new KsqlError(
+      `A deleted connector named ${name.text} has left offsets. To skip what it has already read, add '${OFFSETS_PROPERTY}' = 'continue'. To read everything again, add '${OFFSETS_PROPERTY}' = 'start-over'.`,
+      name.span,
+    )
+  const additions = Completion.nullable().parse(await ask('loupe/complete'))?.additions ?? []
+  const added = additions.flatMap(({ settings }) => Object.entries(settings))
+  const startsOver = offsets === 'start-over' && hasOffsets !== false
+  const config = { ...draft, ...Object.fromEntries(added) }
+  const body = { name: name.text, config, ...(startsOver && { initial_state: 'STOPPED' }) }
+  const info = await call(server, { method: 'POST', path: 'connectors', body })
+  if (startsOver) await startOver(server, name.text)
+  const note = added.length === 0 ? '' : ` Loupe added ${added.map((pair) => pair.join('=')).join(', ')}.`
+  return {
+    entity: { '@type': 'connector_info', info },
+    message: `Created the connector ${name.text}.${note}`,
+  }
+}
+
+/** Connect resets only the offsets of a connector that exists and is stopped. */
+async function startOver(server: KsqlServer, name: string): Promise<void> {
+  try {
+    await call(server, { method: 'DELETE', path: `${pathOf(name)}/offsets` })
+    await call(server, { method: 'PUT', path: `${pathOf(name)}/resume` })
+  } catch (error) {
+    if (!(error instanceof KsqlError)) throw error
+    throw new KsqlError(
+      `The connector ${name} was created, but is stopped. Drop it, and repeat the statement. ${error.message}`,
+    )
+  }
 }
 
 /** Returns the settings in the WITH clause of CREATE CONNECTOR. */

@@ -183,6 +183,31 @@ it('passes connectors on to Connect, and prints their topic', async () => {
   ])
 })
 
+it('completes a connector, and asks what to do with the offsets of a dropped one', async () => {
+  fs.writeFileSync(path.join(folder, 'again.txt'), 'first\n')
+  const create = (choice = '') =>
+    ksql(
+      `CREATE SOURCE CONNECTOR again WITH ('connector.class' = 'FileStreamSource', file = 'again.txt', topic = 'again'${choice});`,
+    )
+  const [created] = await create()
+  expect(created).toMatchObject({
+    info: { config: { 'value.converter.replace.null.with.default': 'false' } },
+  })
+  await ksql('ASSERT TOPIC again TIMEOUT 30 SECONDS;')
+  await select('PRINT again FROM BEGINNING LIMIT 1;')
+  await ksql('DROP CONNECTOR again;')
+  expect((await create()).message).toContain("add 'loupe.offsets' = 'start-over'")
+  expect((await create(", 'loupe.offsets' = 'reset'")).message).toContain(
+    "must be 'continue' or 'start-over'",
+  )
+  expect(JSON.stringify(await create(", 'loupe.offsets' = 'start-over'"))).not.toContain('"loupe.offsets"')
+  expect(await select('PRINT again FROM BEGINNING LIMIT 2;')).toEqual([
+    expect.stringContaining('first'),
+    expect.stringContaining('first'),
+  ])
+  await ksql('DROP CONNECTOR again;')
+})
+
 it('tells the editor if a pull query reads a table that is behind', async () => {
   await ksql(
     `${declare('taps', 'k STRING KEY, n INT')} CREATE TABLE tap_counts AS SELECT k, COUNT(*) n FROM taps GROUP BY k;`,
