@@ -210,6 +210,8 @@ export const ClusterChange = z.discriminatedUnion('type', [
     config: ConnectorConfig,
     /** If set, the connector must not exist, and starts in this state. */
     createAs: TargetState.optional(),
+    /** True to discard the offsets of a deleted connector with this name. The connector must not exist. */
+    startsOver: z.boolean().optional(),
   }),
   Change.extend({ type: z.literal('connectorState'), ...OfConnector, state: TargetState }),
   Change.extend({

@@ -181,9 +181,28 @@ export const ConnectorPreview = z.object({
 })
 export type ConnectorPreview = z.infer<typeof ConnectorPreview>
 
+/** What a new connector does with the offsets that a deleted connector with its name has left. */
+export const OldOffsetsChoice = z.enum(['continue', 'start-over'])
+export type OldOffsetsChoice = z.infer<typeof OldOffsetsChoice>
+
+/** What a config lacks. It does not repeat the config, which can contain passwords. */
+export const ConfigCompletion = z.object({
+  /** The settings to add to the config. */
+  settings: ConnectorConfig,
+  /** The same settings, grouped by their purpose. Empty for an existing connector, which already has them. */
+  additions: z.array(z.object({ settings: ConnectorConfig, reason: z.string() })),
+  /** True if the connector is new, and its old offsets must be discarded: the `startsOver` of `saveConnector`. */
+  startsOver: z.boolean(),
+})
+export type ConfigCompletion = z.infer<typeof ConfigCompletion>
+
 const Cluster = z.object({ connectionId: ConnectionId, connectUrl: ConnectUrlChoice })
 const OneConnector = Cluster.extend({ connector: ConnectorName })
-const Draft = Cluster.extend({ config: ConnectorConfig })
+const Draft = Cluster.extend({
+  config: ConnectorConfig,
+  /** True to add the settings that `complete` returns. */
+  completes: z.boolean().optional(),
+})
 
 /** The `connect` service. A call to the local cluster starts the thread of its runtime. */
 export const connect = {
@@ -223,6 +242,16 @@ export const connect = {
     doc: 'The installed connectors, converters, transforms and predicates, by class.',
     input: Cluster,
     output: z.array(z.object({ className: z.string(), type: z.string(), version: z.string() })),
+  }),
+  complete: query({
+    doc: 'Returns the safe settings that a new connector lacks. An existing connector only keeps those that it has. Refuses a new connector that would continue at old offsets, unless `offsets` is set.',
+    input: Cluster.extend({
+      config: ConnectorConfig,
+      offsets: OldOffsetsChoice.optional(),
+      /** True if no user has reviewed the config, so that no password may be sent to its database. */
+      isUnreviewed: z.boolean().optional(),
+    }),
+    output: ConfigCompletion,
   }),
   validate: query({
     doc: 'The settings of the plugin and of its transforms, with the errors that the worker finds. `problem` says why the worker could not check the config.',

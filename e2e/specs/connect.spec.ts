@@ -58,7 +58,6 @@ test('keeps the draft of a sink over a restart, and previews its transform', asy
   await page.getByRole('option', { name: 'ReplaceField$Value' }).click()
   await field(page, 'transforms.replaceField.exclude').fill('card')
   await expect(page.locator('[data-change="removed"]')).toContainText('card')
-  await expect(field(page, 'transforms.replaceField.replace.null.with.default')).toHaveValue('No')
   await saveScreenshotVariants(page, 'connect-editor')
   await expectAccessible(page)
   await page.getByLabel('Find a setting').fill('value.converter.schemas')
@@ -67,6 +66,9 @@ test('keeps the draft of a sink over a restart, and previews its transform', asy
   await expect(page.getByText('2 would fail')).toBeVisible()
   await page.getByLabel('Find a setting').focus()
   await page.keyboard.press('Control+Enter')
+  await expect(page.getByRole('list', { name: 'Differences' })).toContainText(
+    '+ transforms.replaceField.replace.null.with.default = false',
+  )
   await confirm(page, 'Create')
 })
 

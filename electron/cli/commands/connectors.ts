@@ -1,13 +1,18 @@
 /** `loupe connectors` */
 import type { ClusterChange } from '#contract/changes'
-import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#contract/connect'
+import {
+  type ConnectorConfig,
+  type ConnectorOffset,
+  OldOffsetsChoice,
+  UNCHANGED_CONFIG,
+} from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { maskSecrets } from '#contract/logic/connect/connector-secrets'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
+import { choiceFlag, integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
 import { explainConnector, listConnectors } from '../read-connectors.ts'
 import { printObject, printRows, reportFailures } from '../terminal/output.ts'
 import { readUserFile } from '../terminal/read-input.ts'
@@ -90,7 +95,7 @@ const preview = readCommand({
   examples: ['connectors preview sink.json'],
   flags: CONFIG_FLAGS,
   run: async (call) => {
-    const input = { ...clusterOf(call), config: await readConfig(call) }
+    const input = { ...clusterOf(call), config: await readConfig(call), completes: true }
     const { records, note, suggestion } = await call.client.connect.preview(input, call.options)
     // A mask that its own settings turn off leaves no trace in the records.
     call.terminal.report((await call.client.connect.validate(input, call.options)).caveats)
@@ -124,14 +129,29 @@ const saveCommand = (name: 'create' | 'apply', summary: string) =>
     usage: `${name} <file>`,
     summary,
     examples: [`connectors ${name} shop-db.json`, `connectors ${name} sink.properties --set tasks.max=3`],
-    flags: CONFIG_FLAGS,
+    flags: {
+      ...CONFIG_FLAGS,
+      offsets: choiceFlag(
+        'what a new connector does with the offsets of a deleted one',
+        OldOffsetsChoice.options,
+        undefined,
+      ),
+    },
     run: async (call) => {
       const { client, options, terminal } = call
-      const config = await readConfig(call)
-      const connector = config['name']
+      const draft = await readConfig(call)
+      const connector = draft['name']
       if (!connector) throw new UsageError('The config has no name. Add --name.')
       const { connectionId, connectUrl } = clusterOf(call)
-      const creation = name === 'create' ? ({ createAs: 'RUNNING' } as const) : {}
+      const { additions, startsOver, ...completion } = await client.connect.complete(
+        { connectionId, connectUrl, config: draft, offsets: call.flags.offsets },
+        options,
+      )
+      const config = { ...draft, ...completion.settings }
+      const creation = {
+        ...(name === 'create' && { createAs: 'RUNNING' as const }),
+        ...(startsOver && { startsOver }),
+      }
       const change: ClusterChange = { type: 'saveConnector', connector, connectUrl, config, ...creation }
       const [plan] = await client.changes.preview({ connectionId, changes: [change] }, options)
       if (plan?.problem === null && plan.after === UNCHANGED_CONFIG)
@@ -158,6 +178,8 @@ const saveCommand = (name: 'create' | 'apply', summary: string) =>
         .catch(() => [])
       for (const { level, text, fix = '' } of findings)
         if (level === 'warning') terminal.note(`${text} ${fix}`.trim())
+      for (const { settings: added, reason } of additions)
+        terminal.note(`Loupe adds ${Object.keys(added).join(', ')}. ${reason}`)
       return applyChanges(call, [change])
     },
   })

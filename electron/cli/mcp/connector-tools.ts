@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { approximate } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
-import { type ConnectorConfig, ConnectorName } from '#contract/connect'
+import { type ConnectorConfig, ConnectorName, OldOffsetsChoice } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { explainConnector, listConnectors } from '../read-connectors.ts'
 import { dryRun, STAGING_TEXT, submitChanges } from './change-tools.ts'
@@ -72,6 +72,9 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
       action: z.enum(['create', 'update', 'pause', 'resume', 'stop', 'restart', 'delete', 'snapshot']),
       tables: z.array(z.string().min(1)).optional().describe('For snapshot, such as public.orders'),
       settings: settings.describe('Used by create and update; null removes a setting'),
+      offsets: OldOffsetsChoice.optional().describe(
+        'For create, if a deleted connector with this name has left offsets',
+      ),
       connectUrl,
       dryRun,
     },
@@ -95,11 +98,23 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
         if (action === 'update')
           return { type: 'saveConnector', ...base, config: await mergeSettings(target, input) }
         if (action !== 'create') return { type: 'connectorState', ...base, state: STATES[action] }
+        const draft = withSettings({}, input.settings)
+        const { startsOver, ...completion } = await target.client.connect.complete(
+          {
+            connectionId: target.connectionId,
+            connectUrl: input.connectUrl,
+            config: { ...draft, name: connector },
+            offsets: input.offsets,
+            isUnreviewed: true,
+          },
+          target.options,
+        )
         return {
           type: 'saveConnector',
           ...base,
-          config: await mergeSettings(target, { settings: input.settings }),
+          config: { ...draft, ...completion.settings },
           createAs: 'RUNNING',
+          ...(startsOver && { startsOver }),
         }
       }
       const change = await toChange()

@@ -21,6 +21,7 @@ import {
 } from '../shared/changes/change-handler.ts'
 import { APPLIED, notApplied, type Outcome, toOutcome } from '../shared/changes/outcome.ts'
 import { type ConnectClient, connectorPath } from '../shared/connect/connect-client.ts'
+import { readHasOldOffsets } from '../shared/connect/old-offsets.ts'
 import { listEarlierChanges } from './earlier-changes.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
@@ -70,8 +71,9 @@ interface Worker extends ChangeContext {
 export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
   outline: () => ({ action: 'Save connector', property: 'config', after: 'new config', consequence: '' }),
   request: (change, { connect }) => toSaveRequest(change, connect.mask(change.config)),
-  read: async ({ type, connector, connectUrl, ...change }, { connect, config: current }) => {
-    if (current !== null && change.createAs !== undefined)
+  read: async ({ type, connector, connectUrl, ...change }, worker) => {
+    const { connect, config: current } = worker
+    if (current !== null && (change.createAs !== undefined || change.startsOver))
       throw new AppError('already-exists', `The connector ${connector} already exists.`)
     const config = connect.unmask({ ...change.config, name: connector }, current)
     const names = listChangedSettings(connect.resolve(current ?? {}), connect.resolve(config))
@@ -91,7 +93,9 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
         action: 'Create connector',
         after: format(config),
         lines,
-        consequence: 'The connector starts at the offsets that its name has, if any.',
+        consequence: change.startsOver
+          ? 'The offsets of the deleted connector with this name are discarded, and an undo does not restore them.'
+          : await describeOldOffsets(worker, config),
         undo: { type: 'deleteConnector', connector, connectUrl },
       }
     // `before` is masked, so it does not tell whether a password that the change overwrites is still the same.
@@ -128,15 +132,15 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
       })
     })
     await waitForState(change, worker, (state) => state !== undefined)
-    return APPLIED
+    return change.startsOver ? startOver(change, worker) : APPLIED
   },
-  readBack: async ({ connector, config }, worker, before) => {
+  readBack: async ({ connector, config, startsOver }, worker, before) => {
     // A masked value was sent as the connector had it.
     const settings = Object.entries({ ...config, name: connector }).map(([name, value]) => [
       name,
       value.includes(CONNECTOR_MASK) ? (before[name] ?? value) : value,
     ])
-    if (hasConfig(worker, Object.fromEntries(settings))) return 'applied'
+    if (hasConfig(worker, Object.fromEntries(settings))) return startsOver ? 'unclear' : 'applied'
     return hasConfig(worker, before) ? 'unchanged' : 'unclear'
   },
 })
@@ -374,6 +378,37 @@ function toHandler<Change extends ConnectorChange>(definition: Definition<Change
   }
 }
 
+async function describeOldOffsets(worker: Worker, config: ConnectorConfig): Promise<string> {
+  const hasOffsets = await readHasOldOffsets(worker, config).catch((error: unknown) => {
+    if (!(error instanceof AppError) || worker.signal.aborted) throw error
+    return null // a gateway can pass on only the routes of connectors, and the change does not depend on the response
+  })
+  if (hasOffsets === null)
+    return 'The worker does not report whether a deleted connector had this name. If so, this connector continues at its offsets.'
+  return hasOffsets ? 'The connector continues at the offsets of the deleted connector with this name.' : ''
+}
+
+/** Connect resets only the offsets of a connector that exists and is stopped, so the connector was created in that state. */
+async function startOver(
+  { connector, createAs: state = 'RUNNING' }: ChangeOf<'saveConnector'>,
+  worker: Worker,
+): Promise<Outcome> {
+  const { rest } = worker
+  const change = { type: 'connectorState', connector, state } as const
+  const outcome = await rest
+    .send({ method: 'DELETE', path: connectorPath(connector, '/offsets') })
+    .then(() => rest.send(toStateRequest(change)))
+    .then(() => APPLIED, toOutcome)
+  if (outcome.state === 'applied') {
+    await waitForState(change, worker, (reached) => reached === state || reached === 'FAILED')
+    return outcome
+  }
+  const reason = `The connector was created, but may still be stopped at the old offsets. Reset its offsets, and resume it. ${outcome.reason}`
+  return outcome.state === 'unknown'
+    ? { ...outcome, reason }
+    : { state: 'not-applied', isPartial: true, reason }
+}
+
 function rewritesConfig({ type }: ClusterChange): boolean {
   return type === 'saveConnector' || type === 'deleteConnector'
 }
@@ -401,9 +436,10 @@ function toDigest(config: ConnectorConfig): string {
 }
 
 function toSaveRequest(
-  { connector: name, createAs }: ChangeOf<'saveConnector'>,
+  { connector: name, startsOver, ...change }: ChangeOf<'saveConnector'>,
   values: ConnectorConfig,
 ): Request {
+  const createAs = startsOver ? 'STOPPED' : change.createAs
   const config = { ...values, name }
   if (createAs === undefined) return { method: 'PUT', path: connectorPath(name, '/config'), body: config }
   // Workers before Kafka 3.7 refuse `initial_state`.

@@ -10,6 +10,7 @@ import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { connectorPath } from '../shared/connect/connect-client.ts'
 import { exportConfig, listFixes } from './compare-with-java.ts'
+import { completeConnector, readDraft } from './complete-connector.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 import { findRepairs } from './find-repairs.ts'
 import { previewConnector } from './preview-connector.ts'
@@ -91,12 +92,32 @@ export function createConnectService(
         : withAppErrors('The preview', () => findRepairs(call, connector, () => openBuiltIn(context.signal)))
     },
     history: async (input, context) => readHistory(open(input, context), input.connector),
-    validate: async (input, context) => validateDraft(open(input, context), input.config),
-    export: async (input, context) => exportConfig(open(input, context), input.config),
+    complete: (input, context) =>
+      withAppErrors('The check of the config', () => completeConnector(open(input, context), input)),
+    validate: async (input, context) => {
+      const call = open(input, context)
+      const config = await readDraft(call, input)
+      const result = await validateDraft(call, config)
+      // An empty field shows the value that the connector gets.
+      const settings = result.settings.map((setting) =>
+        setting.name in input.config
+          ? setting
+          : { ...setting, defaultValue: config[setting.name] ?? setting.defaultValue },
+      )
+      return { ...result, settings }
+    },
+    export: async (input, context) => {
+      const call = open(input, context)
+      const config = await readDraft(call, input).catch((error: unknown) => {
+        if (!(error instanceof AppError) || call.signal.aborted) throw error
+        return input.config // the export reports a worker that does not answer
+      })
+      return exportConfig(call, config)
+    },
     inspect: async (input, context) => {
       const call = open(input, context)
       if (!(await call.rest.describeWorker()).isLoupe) return []
-      const body = { config: await prepareDraft(call, input.config) }
+      const body = { config: await prepareDraft(call, await readDraft(call, input)) }
       const Reply = z.object({
         findings: z.array(ServerFinding.extend({ isBuiltInOnly: z.boolean().optional() })),
       })
@@ -105,12 +126,13 @@ export function createConnectService(
       return findings.flatMap(({ isBuiltInOnly, ...finding }) => (isOriginal && isBuiltInOnly ? [] : finding))
     },
     preview: (input, context) =>
-      withAppErrors('The preview', () =>
-        previewConnector(open(input, context), {
-          config: input.config,
+      withAppErrors('The preview', async () => {
+        const call = open(input, context)
+        return previewConnector(call, {
+          config: await readDraft(call, input),
           openBuiltIn: () => openBuiltIn(context.signal),
-        }),
-      ),
+        })
+      }),
     readConfig: async ({ text }) => readConnectorConfig(text, readResources),
     storeSecrets: async ({ connectionId, config }) =>
       access.connect(connectionId).storeSecrets(config, { isDraft: true }),

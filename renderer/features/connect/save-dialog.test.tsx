@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest'
 import type { AppClient } from '#contract'
 import type { ChangePreview } from '#contract/changes'
 import type { Connector } from '#contract/connect'
+import { refusal } from '#contract/errors'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { SaveDialog } from './save-dialog.tsx'
 
@@ -27,4 +28,27 @@ it('keeps a setting that was added after the draft began, and applies only what 
     .toMatchObject([
       { change: { config: { 'tasks.max': '2', [ADDED]: '3' } }, expectedBefore: 'tasks.max=4' },
     ])
+})
+
+it('creates a connector with the added settings, after the user has chosen what happens to old offsets', async () => {
+  const settings = { 'insert.mode': 'upsert' }
+  const complete: AppClient['connect']['complete'] = async ({ offsets }) => {
+    if (offsets === undefined)
+      throw refusal('It has left offsets.', [{ label: 'Start over', option: 'offsets', value: 'start-over' }])
+    return { settings, additions: [{ settings, reason: 'It updates by key.' }], startsOver: true }
+  }
+  const apply = vi.fn<AppClient['changes']['apply']>(async () => [])
+  const screen = await renderWithClient(<SaveDialog config={{ name }} current={null} onClose={vi.fn()} />, {
+    connect: { complete },
+    changes: { preview: async () => [], apply },
+  })
+  await expect.element(screen.getByText('It has left offsets.')).toBeVisible()
+  await screen.getByRole('button', { name: 'Create' }).click()
+  expect(apply).not.toHaveBeenCalled()
+  await screen.getByRole('button', { name: 'Start over' }).click()
+  await expect.element(screen.getByText('+ insert.mode = upsert')).toBeVisible()
+  await screen.getByRole('button', { name: 'Create' }).click()
+  await expect
+    .poll(() => apply.mock.lastCall?.[0].changes)
+    .toMatchObject([{ change: { config: { name, ...settings }, startsOver: true } }])
 })

@@ -10,10 +10,10 @@ import { useConnectCluster } from './connect-cluster.ts'
 const TONES = { ok: 'good', warning: 'notice', error: 'bad' } as const
 const CHECK_INTERVAL_MS = 30_000
 
-export function useServerFindings(config: ConnectorConfig) {
+export function useServerFindings(config: ConnectorConfig, { completes = false } = {}) {
   const hasDatabase = Boolean(config['database.hostname'] && config['database.user'])
   return useQuery({
-    ...contractQuery(useClient(), 'connect.inspect', { ...useConnectCluster(), config }),
+    ...contractQuery(useClient(), 'connect.inspect', { ...useConnectCluster(), config, completes }),
     enabled: hasDatabase,
     // Repeating a wrong password could lock the account.
     refetchInterval: ({ state }) =>
@@ -25,13 +25,16 @@ export function useServerFindings(config: ConnectorConfig) {
 /** The database check of change capture, with the WAL that the slot retains. Shows nothing for other connectors. */
 export function ServerFindings({
   config,
+  completes = false,
   onCheck,
 }: {
   readonly config: ConnectorConfig
+  /** True for the draft of a new connector. */
+  readonly completes?: boolean
   /** Repeats the other checks that depend on the database. */
   readonly onCheck?: () => void
 }) {
-  const query = useServerFindings(config)
+  const query = useServerFindings(config, { completes })
   if (!query.isEnabled || query.data?.length === 0) return null
   const findings = query.isError
     ? [{ level: 'error', text: errorMessage(query.error), fix: undefined } as const]

@@ -68,7 +68,7 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
   const renaming = !isNew && (config['name'] ?? name) !== name ? 'A connector cannot be renamed.' : null
   const exporting = useAction({
     run: async ({ client }, input: { config: Draft['config']; format: (typeof EXPORTS)[number][0] }) => {
-      const result = await client.connect.export({ ...cluster, config: input.config })
+      const result = await client.connect.export({ ...cluster, config: input.config, completes: isNew })
       saveFile(`${name || 'connector'}.${input.format}`, formatExport(result.config, input.format))
       return result.caveats
     },

@@ -44,6 +44,7 @@ export function EditorPanes({ view, onFilter, onSubmit, ...props }: EditorPanesP
       </div>
       <SettingsForm {...props} focusedName={focusedName} onFocus={setFocusedName} />
       <ServerFindings
+        completes={props.isNew}
         config={checks.checkedConfig}
         onCheck={() => void Promise.all([checks.validation.refetch(), checks.preview.refetch()])}
       />

@@ -1,9 +1,9 @@
 /** Stores typed passwords, and asks the worker about a draft. */
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { type RefObject, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { type ConfigFix, type ConnectorConfig, type ConnectorSetting } from '#contract/connect'
+import { type ConfigFix, type ConnectorConfig } from '#contract/connect'
 import { listChangedSettings, listSecrets } from '#contract/logic/connect/connector-secrets'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -12,8 +12,6 @@ import { untilWorkerExists, useConnectCluster } from '../connect-cluster.ts'
 import type { Draft } from './use-draft.ts'
 
 const CHECK_DELAY_MS = 300
-const REPLACE_NULL = /^(value\.converter|transforms\.[^.]+)\.replace\.null\.with\.default$/
-const IGNORES_IT_ON_JAVA = /Flatten|EventRouter/
 
 export type Checks = ReturnType<typeof useChecks>
 
@@ -44,7 +42,7 @@ export function useChecks(draft: Draft, isNew: boolean) {
         setSettings(Object.fromEntries(names.map((name) => [name, stored[name] ?? ''])))
     },
   })
-  const input = { ...cluster, config: checkedConfig }
+  const input = { ...cluster, config: checkedConfig, completes: isNew }
   const options = {
     placeholderData: keepPreviousData,
     retry: false,
@@ -56,20 +54,12 @@ export function useChecks(draft: Draft, isNew: boolean) {
   const preview = useQuery({ ...contractQuery(client, 'connect.preview', input), ...options })
   const isCurrent = listChangedSettings(config, checkedConfig).length === 0 && !validation.isFetching
   const { records = [], suggestion = null } = (preview.isPlaceholderData ? undefined : preview.data) ?? {}
-  /** The converter that the editor has named, so that Java reads its settings. */
-  const namedConverter = useRef<ConnectorConfig>({})
   useMatchingConverters(
     draft,
     isNew && listChangedSettings(config, checkedConfig).length === 0 ? suggestion : null,
-    namedConverter,
   )
   const { revealedName, hasRevealed, reveal } = useReveal()
   const allSettings = validation.data?.settings ?? []
-  useKeptNulls(
-    draft,
-    isNew && isCurrent && !validation.isPlaceholderData ? validation.data?.settings : undefined,
-    namedConverter,
-  )
   const declaredPasswords = allSettings.flatMap(({ name, type }) => (type === 'PASSWORD' ? name : []))
   if (declaredPasswords.join() !== passwordNames.join()) setPasswordNames(declaredPasswords)
   // An error must not outlive its value, and a new form must not start red.
@@ -99,7 +89,6 @@ export function useChecks(draft: Draft, isNew: boolean) {
 function useMatchingConverters(
   { config, problem, setSettings, isOvertaken }: Draft,
   suggestion: ConfigFix | null,
-  namedConverter: RefObject<ConnectorConfig>,
 ): void {
   const chosen = useRef<{ topics: string | undefined; settings: ConnectorConfig }>({
     topics: undefined,
@@ -112,8 +101,8 @@ function useMatchingConverters(
     const isUsersChoice = Object.keys(config).some(
       (name) =>
         /^(key|value)\.converter/.test(name) &&
-        !REPLACE_NULL.test(name) &&
-        config[name] !== (settings[name] ?? namedConverter.current[name]),
+        !name.endsWith('.replace.null.with.default') &&
+        config[name] !== settings[name],
     )
     if (suggestion === null || problem !== null || isUsersChoice || topics === chosen.current.topics) return
     const outdated = Object.keys(settings).filter(
@@ -121,40 +110,6 @@ function useMatchingConverters(
     )
     chosen.current = { topics, settings: { ...settings, ...suggestion.settings } }
     setSettings({ ...Object.fromEntries(outdated.map((name) => [name, ''])), ...suggestion.settings })
-  })
-}
-
-/** Kafka's plugins turn null into the default of a field. This tells each one not to, once, so the user can undo it. */
-function useKeptNulls(
-  { config, problem, setSettings, isOvertaken }: Draft,
-  settings: readonly ConnectorSetting[] | undefined,
-  namedConverterRef: RefObject<ConnectorConfig>,
-): void {
-  const addedNames = useRef(new Set<string>())
-  useEffect(() => {
-    if (settings === undefined || problem !== null || isOvertaken()) return
-    const listed = settings.filter(
-      ({ name, doc }) =>
-        REPLACE_NULL.test(name) &&
-        doc !== '' &&
-        !IGNORES_IT_ON_JAVA.test(config[name.replace(/replace\.null\.with\.default$/, 'type')] ?? ''),
-    )
-    const changes: ConnectorConfig = {}
-    for (const name of addedNames.current)
-      if (!listed.some((each) => each.name === name)) {
-        addedNames.current.delete(name)
-        changes[name] = ''
-      }
-    for (const { name, defaultValue } of listed)
-      if (defaultValue === 'true' && config[name] === undefined && !addedNames.current.has(name)) {
-        addedNames.current.add(name)
-        changes[name] = 'false'
-      }
-    if (changes['value.converter.replace.null.with.default'] && !config['value.converter']) {
-      namedConverterRef.current = settings.find(({ name }) => name === 'value.converter')?.fix?.settings ?? {}
-      Object.assign(changes, namedConverterRef.current)
-    }
-    if (Object.keys(changes).length > 0) setSettings(changes)
   })
 }
 

@@ -1,0 +1,151 @@
+/** A capture and a sink that the command creates from the fewest settings, against a real PostgreSQL. */
+import fs from 'node:fs'
+import path from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import {
+  POSTGRES_BIN,
+  type PostgresServer,
+  startPostgres,
+} from '#broker/ecosystem/connect/testing/postgres-server'
+import { skipUnless } from '#broker/testing/requirements'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { ClusterChange } from '#contract/changes'
+import type { ConnectorConfig } from '#contract/connect'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { createCommandFixture } from '../testing/command-fixture.ts'
+import type { App } from '../wiring/create-app.ts'
+
+const POLL = { timeout: WAIT_TIMEOUT_MS }
+const context = { signal: new AbortController().signal }
+const local = { connectionId: LOCAL_CONNECTION_ID }
+
+describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not installed'), () => {
+  let fixture: ReturnType<typeof createCommandFixture>
+  let postgres: PostgresServer
+  let app: App
+
+  const captureOf = (table: string) => ({
+    ...postgres.captureConfig('postgres'),
+    name: table,
+    'slot.name': table,
+    'topic.prefix': 'shop',
+    'table.include.list': `public.${table}`,
+  })
+  const sinkConfig = () => ({
+    name: 'sink',
+    'connector.class': 'io.confluent.connect.jdbc.JdbcSinkConnector',
+    topics: 'shop.public.offer',
+    'connection.url': `jdbc:postgresql://127.0.0.1:${postgres.port}/copy`,
+    'connection.user': 'postgres',
+    'connection.password': postgres.captureConfig('copy')['database.password'],
+    'table.name.format': 'offer',
+    transforms: 'flat',
+    'transforms.flat.type': 'io.debezium.transforms.ExtractNewRecordState',
+  })
+  const applyFile = (config: ConnectorConfig, ...flags: string[]) => {
+    const file = path.join(fixture.dataDirectory, 'connector.json')
+    fs.writeFileSync(file, JSON.stringify(config))
+    return fixture.run(['connectors', 'apply', file, '--yes', ...flags])
+  }
+  const change = async (value: ClusterChange) => {
+    const changes = [{ change: ClusterChange.parse(value) }]
+    expect(await app.services.changes.apply({ ...local, changes }, context)).toMatchObject([{ error: null }])
+  }
+  /** Makes the calls of the form. */
+  const create = async (config: ConnectorConfig, offsets?: 'continue' | 'start-over') => {
+    const { settings, startsOver } = await app.services.connect.complete(
+      { ...local, config, offsets },
+      context,
+    )
+    const connector = config['name'] ?? ''
+    await change({ type: 'saveConnector', connector, config: { ...config, ...settings }, startsOver })
+  }
+  const readOffers = (database: string) => postgres.query('SELECT * FROM offer ORDER BY 1, 2', database)
+  const expectSameRows = async () =>
+    expect.poll(() => readOffers('copy'), POLL).toEqual(await readOffers('postgres'))
+  const waitForOffsets = (connector: string, text: string) =>
+    expect
+      .poll(
+        async () => JSON.stringify(await app.services.connect.offsets({ ...local, connector }, context)),
+        POLL,
+      )
+      .toContain(text)
+
+  beforeAll(async () => {
+    fixture = createCommandFixture()
+    ;[postgres, app] = await Promise.all([startPostgres(), fixture.startApp()])
+    await app.startLocalCluster()
+    await postgres.query('CREATE DATABASE copy')
+    await postgres.query('CREATE TABLE offer (id int PRIMARY KEY, discount int)', 'copy')
+    await postgres.query(`CREATE TABLE offer (id int PRIMARY KEY, discount int DEFAULT 10);
+      INSERT INTO offer VALUES (1, NULL), (2, 5), (3, 7);
+      CREATE TABLE guest (id int PRIMARY KEY); INSERT INTO guest VALUES (1);
+      CREATE TABLE visit (hits int); INSERT INTO visit VALUES (0)`)
+  })
+  afterAll(async () => {
+    await app.dispose()
+    await postgres.stop()
+    fixture.remove()
+  })
+
+  it('copies nulls, updates, deletes and changed keys', async () => {
+    const { status, stderr } = await applyFile(captureOf('offer'))
+    expect(status, stderr).toBe(0)
+    expect(stderr).toMatch(/publication\.name .* offer_tables/)
+    expect(stderr).not.toContain('offsets')
+    await create(sinkConfig())
+    await expectSameRows()
+    await postgres.query(
+      'UPDATE offer SET discount = NULL WHERE id = 2; DELETE FROM offer WHERE id = 3; UPDATE offer SET id = 4 WHERE id = 1',
+    )
+    await expectSameRows()
+  })
+
+  it('has nothing to do for the same file', async () => {
+    expect((await applyFile(captureOf('offer'))).stderr).toContain('Nothing to do')
+  })
+
+  it('publishes only its own tables, beside another capture', async () => {
+    await create(captureOf('guest'))
+    await expect
+      .poll(() => postgres.query('SELECT pubname, tablename FROM pg_publication_tables ORDER BY 1'), POLL)
+      .toEqual([
+        ['guest_tables', 'guest'],
+        ['offer_tables', 'offer'],
+      ])
+    expect(await postgres.query('UPDATE visit SET hits = 1 RETURNING hits')).toEqual([['1']])
+  })
+
+  it('asks about the offsets of a deleted source, and reads the table again', async () => {
+    await waitForOffsets('guest', 'lsn')
+    await change({ type: 'deleteConnector', connector: 'guest' })
+    const refused = await applyFile(captureOf('guest'))
+    expect(refused.status).not.toBe(0)
+    expect(refused.stderr).toMatch(/--offsets continue .*\n.*--offsets start-over/)
+    const { status, stderr } = await applyFile(captureOf('guest'), '--offsets', 'start-over')
+    expect(status, stderr).toBe(0)
+    const describeGuest = () => app.services.connect.describe({ ...local, connector: 'guest' }, context)
+    await expect.poll(async () => (await describeGuest()).tasks[0]?.writtenCount, POLL).toBe(1)
+  })
+
+  it('asks about the offsets of a deleted sink, and continues or starts over', async () => {
+    await change({ type: 'deleteConnector', connector: 'sink' })
+    await postgres.query('TRUNCATE offer', 'copy')
+    await postgres.query('INSERT INTO offer VALUES (9, 1)')
+    await expect(create(sinkConfig())).rejects.toMatchObject({ code: 'refused' })
+    await create(sinkConfig(), 'continue')
+    await expect.poll(() => readOffers('copy'), POLL).toEqual([['9', '1']])
+    await change({ type: 'deleteConnector', connector: 'sink' })
+    await create(sinkConfig(), 'start-over')
+    await expectSameRows()
+  })
+
+  it('keeps the publication of a slot that a connector from the REST API has left', async () => {
+    await postgres.query('CREATE PUBLICATION dbz_publication FOR TABLE guest')
+    await postgres.query("SELECT pg_create_logical_replication_slot('old', 'pgoutput')")
+    const config = { ...captureOf('guest'), name: 'old', 'slot.name': 'old' }
+    const { settings } = await app.services.connect.complete({ ...local, config }, context)
+    expect(settings).not.toHaveProperty(['publication.name'])
+    expect(settings).toHaveProperty(['value.converter.replace.null.with.default'], 'false')
+  })
+})
