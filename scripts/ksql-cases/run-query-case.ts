@@ -54,8 +54,13 @@ export async function runQueryCase(
       return null
     }
   }
-  await feedQueries(run, engine, cluster)
-  // Where ksqlDB's query would die, Loupe drops the record and logs it.
+  try {
+    await feedQueries(run, engine, cluster)
+  } catch (error) {
+    if (!(error instanceof KsqlError)) throw error
+    if (!expectsError(run)) return `the query stopped: ${error.message}`
+  }
+  // Where ksqlDB's query would die, Loupe stops too, or drops the record and logs it.
   const failure = cluster.recordErrors.find(({ stage }) => stage !== 'reported')
   if (expectsError(run)) {
     if (failure !== undefined) onRefusal?.(describeError(failure.error))

@@ -3,6 +3,7 @@ export type StreamsErrorCode =
   | 'invalid-topology'
   | 'invalid-option'
   | 'invalid-value'
+  | 'invalid-timestamp'
   | 'missing-topic'
   | 'not-co-partitioned'
   | 'record-failed'

@@ -205,14 +205,12 @@ describe('a bad record', () => {
     expect(String(cluster.recordErrors[0]?.error)).toContain('Division by zero')
   })
 
-  it('makes only the argument that fails null in an aggregation', async () => {
-    await run(
-      'CREATE TABLE ratios AS SELECT customer, sum(10 / amount), count(*) FROM orders GROUP BY customer',
-    )
-    expect(select('SELECT * FROM ratios')).toEqual([
-      ['ada', 7, 2],
-      ['bo', 0, 1],
-    ])
+  it('stops an aggregation if its argument fails, until a replacement leaves the record out', async () => {
+    const query = (where: string) =>
+      `TABLE ratios AS SELECT customer, sum(10 / amount), count(*) FROM orders ${where} GROUP BY customer`
+    await expect(run(`CREATE ${query('')}`)).rejects.toThrow('offset 1 of orders-0: Division by zero')
+    await run(`CREATE OR REPLACE ${query('WHERE amount != 0')}`)
+    expect(select('SELECT * FROM ratios')).toEqual([['ada', 7, 2]])
   })
 })
 

@@ -1,9 +1,16 @@
 /** An environment without a cluster: topics and schemas in memory, and a TestDriver for each query. The clock stands at 0. */
 import type { SchemaText } from '../../../serde/schema-codec.ts'
-import { type Header, type OutputRecord, type RecordError, TestDriver } from '../../streams/index.ts'
+import {
+  type Header,
+  type OutputRecord,
+  type RecordError,
+  StreamsError,
+  TestDriver,
+} from '../../streams/index.ts'
 import type { FunctionRegistry } from '../functions/function-types.ts'
 import type { SchemaRegistryAccess } from '../plan/schema-access.ts'
-import { KsqlError } from '../types/ksql-error.ts'
+import { stopsQuery } from '../plan/stops-query.ts'
+import { KsqlError, toKsqlError } from '../types/ksql-error.ts'
 import type { PersistentQuery } from './catalog.ts'
 import type { Command } from './command.ts'
 import type {
@@ -98,7 +105,7 @@ export class MemoryCluster implements EngineEnvironment {
     }
   }
 
-  /** Passes one record to one query, and writes the results to their topics. */
+  /** Passes one record to one query, and writes the results to their topics. @throws KsqlError if the record stops the query. */
   async pipe(
     queryId: string,
     record: InsertedRecord & { readonly headers?: readonly Header[] },
@@ -106,14 +113,15 @@ export class MemoryCluster implements EngineEnvironment {
     const running = this.#queries.get(queryId)
     if (running === undefined) return
     await running.query.plan?.prepare(record)
-    running.driver.pipe(record)
+    this.#drive(running, () => running.driver.pipe(record))
     for (const result of running.driver.read()) await this.produce(result)
   }
 
   /** Moves the stream time of all queries, and processes what they write. */
   async advanceStreamTime(timeMs: number): Promise<void> {
-    for (const { driver } of this.#queries.values()) {
-      driver.advanceStreamTime(timeMs)
+    for (const running of this.#queries.values()) {
+      const { driver } = running
+      this.#drive(running, () => driver.advanceStreamTime(timeMs))
       for (const result of driver.read()) await this.produce(result)
       await this.settle()
     }
@@ -147,11 +155,12 @@ export class MemoryCluster implements EngineEnvironment {
 
   async startQuery(query: PersistentQuery): Promise<void> {
     if (query.plan === null) throw new KsqlError(query.planError)
-    const { topology } = query.plan
+    const { plan } = query
+    const { topology } = plan
     const previous = this.#queries.get(query.id)
     const onRecordError = (error: RecordError) => {
       this.recordErrors.push(error)
-      return 'continue' as const
+      return stopsQuery(error, plan) ? 'fail' : 'continue'
     }
     const driver = new TestDriver(topology, { onRecordError, stateFrom: previous?.driver })
     this.#queries.set(query.id, {
@@ -179,5 +188,15 @@ export class MemoryCluster implements EngineEnvironment {
 
   nowMs(): number {
     return 0
+  }
+
+  #drive(running: RunningQuery, work: () => void): void {
+    try {
+      work()
+    } catch (error) {
+      if (!(error instanceof StreamsError && error.code === 'record-failed')) throw error
+      running.isPaused = true
+      throw toKsqlError(error)
+    }
   }
 }

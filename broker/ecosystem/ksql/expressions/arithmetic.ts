@@ -1,10 +1,11 @@
-/** The operators + - * / %. Integers wrap on overflow, and decimals are never rounded. */
-import { addInt64, type Int64, subtractInt64, toInt64 } from '../../../base/int64.ts'
+/** The operators + - * / %. An overflow is an error, and decimals are never rounded. */
+import { type Int64, toInt64 } from '../../../base/int64.ts'
 import { type DecimalType, powerOfTen } from '../../../serde/values/decimal.ts'
 import type { ExpressionOf } from '../language/ast.ts'
 import { widenNumbers } from '../types/cast.ts'
 import { digitsOf } from '../types/decimal.ts'
 import { KsqlError, type Span } from '../types/ksql-error.ts'
+import { addExactly, checkBigint, checkDouble, checkInteger } from '../types/overflow.ts'
 import { decimalOf, formatType, isNumeric, type SqlType, type SqlValue, STRING } from '../types/sql-type.ts'
 import { untyped } from '../types/value-parts.ts'
 import { convertTerm, NULL_OPERAND, type Term } from './term.ts'
@@ -13,25 +14,22 @@ type Operator = ExpressionOf<'arithmetic'>['operator']
 type Operations<Value> = Readonly<Record<Operator, (left: Value, right: Value) => Value>>
 
 const INTEGER_OPERATIONS: Operations<number> = {
-  '+': (left, right) => (left + right) | 0,
-  '-': (left, right) => (left - right) | 0,
-  '*': Math.imul,
-  '/': (left, right) => (left / right) | 0,
+  '+': (left, right) => checkInteger(left + right),
+  '-': (left, right) => checkInteger(left - right),
+  '*': (left, right) => checkInteger(multiplyExactly(left, right)),
+  '/': (left, right) => checkInteger(Math.trunc(left / right)),
   '%': (left, right) => (left % right) | 0,
 }
 
 // Adding 0 turns -0 into 0.
 const BIGINT_OPERATIONS: Operations<Int64> = {
-  '+': addInt64,
-  '-': subtractInt64,
-  '*': (left, right) =>
-    typeof left === 'number' && typeof right === 'number' && Number.isSafeInteger(left * right)
-      ? left * right + 0
-      : toInt64(BigInt(left) * BigInt(right)),
+  '+': (left, right) => checkBigint(addExactly(left, right)),
+  '-': (left, right) => checkBigint(addExactly(left, right, -1)),
+  '*': (left, right) => checkBigint(multiplyExactly(left, right)),
   '/': (left, right) =>
     typeof left === 'number' && typeof right === 'number'
       ? (left - (left % right)) / right + 0
-      : toInt64(BigInt(left) / BigInt(right)),
+      : checkBigint(BigInt(left) / BigInt(right)),
   '%': (left, right) =>
     typeof left === 'number' && typeof right === 'number'
       ? (left % right) + 0
@@ -39,10 +37,10 @@ const BIGINT_OPERATIONS: Operations<Int64> = {
 }
 
 const DOUBLE_OPERATIONS: Operations<number> = {
-  '+': (left, right) => left + right,
-  '-': (left, right) => left - right,
-  '*': (left, right) => left * right,
-  '/': (left, right) => left / right,
+  '+': (left, right) => checkDouble(left + right, left, right),
+  '-': (left, right) => checkDouble(left - right, left, right),
+  '*': (left, right) => checkDouble(left * right, left, right),
+  '/': (left, right) => (right === 0 ? left / right : checkDouble(left / right, left, right)),
   '%': (left, right) => left % right,
 }
 
@@ -97,8 +95,8 @@ export function compileSign({ operator, span }: ExpressionOf<'sign'>, operand: T
     throw new KsqlError(`The sign ${operator} needs a number, not ${formatType(type)}.`, span)
   if (operator === '+') return operand
   const negate = untyped((value: Int64) => {
-    if (type.kind === 'BIGINT') return subtractInt64(0, value)
-    return type.kind === 'INTEGER' ? -Number(value) | 0 : -value
+    if (type.kind === 'BIGINT') return checkBigint(addExactly(0, value, -1))
+    return type.kind === 'INTEGER' ? checkInteger(-value) : -value
   })
   return {
     type,
@@ -109,6 +107,12 @@ export function compileSign({ operator, span }: ExpressionOf<'sign'>, operand: T
       return negate(value)
     },
   }
+}
+
+function multiplyExactly(left: Int64, right: Int64): Int64 {
+  return typeof left === 'number' && typeof right === 'number' && Number.isSafeInteger(left * right)
+    ? left * right
+    : BigInt(left) * BigInt(right)
 }
 
 function findDecimalOperation(

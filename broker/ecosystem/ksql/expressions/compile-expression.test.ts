@@ -3,13 +3,13 @@ import { compileSql, evaluateSql } from './testing/evaluate-sql.ts'
 
 describe('expressions', () => {
   it.each([
-    ['2147483647 + 1', '-2147483648 INTEGER'],
+    ['2147483646 + 1', '2147483647 INTEGER'],
     ['9007199254740993 * 3', '27021597764222979 BIGINT'],
     ['-7 / 2', '-3 INTEGER'],
     ['1.25 * 0.2', '0.250 DECIMAL(6, 3)'],
     ['1.0 / 8.0', '0.125000 DECIMAL(8, 6)'],
     ['CAST(-2.345 AS DECIMAL(3, 2))', '-2.35 DECIMAL(3, 2)'],
-    ['CAST(1e30 AS BIGINT)', '9223372036854775807 BIGINT'],
+    ['CAST(-9.223372036854775808e18 AS BIGINT)', '-9223372036854775808 BIGINT'],
     ["CAST('2024-02-29T01:00+01:00' AS TIMESTAMP)", '2024-02-29T00:00:00.000 TIMESTAMP'],
     ['CAST(NULL AS INT) + 1', 'null INTEGER'],
     ['CAST(NULL AS INT) != 1', 'false BOOLEAN'],
@@ -28,6 +28,16 @@ describe('expressions', () => {
   })
 
   it.each([
+    ['2147483647 + 1', '2147483648 is out of range for INTEGER'],
+    ['65536 * 65536', '4294967296 is out of range for INTEGER'],
+    ['(-2147483647 - 1) / -1', 'out of range for INTEGER'],
+    ['ABS(-2147483647 - 1)', 'out of range for INTEGER'],
+    ['9223372036854775807 + 1', 'out of range for BIGINT'],
+    ['-(-9223372036854775807 - 1)', 'out of range for BIGINT'],
+    ['4294967296 * 4294967296', 'out of range for BIGINT'],
+    ['1e308 * 10', 'too large for DOUBLE'],
+    ['CAST(1e30 AS BIGINT)', 'out of range for BIGINT'],
+    ['CAST(4294967296 AS INT)', 'out of range for INTEGER'],
     ['1 % 0', 'Division by zero'],
     ['1.0 / 3.0', 'more than 6 digits'],
     ["CAST('x' AS INT)", 'not a whole number'],

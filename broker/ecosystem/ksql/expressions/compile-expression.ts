@@ -1,7 +1,7 @@
 /** Checks the types of an expression, and turns it into a tree of closures. */
 import { toInt64 } from '../../../base/int64.ts'
 import type { Expression, ExpressionOf } from '../language/ast.ts'
-import { findCast, widenNumbers } from '../types/cast.ts'
+import { findCast, findWrappingMapCast, widenNumbers } from '../types/cast.ts'
 import { parseDecimal, typeOfDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import {
@@ -197,7 +197,9 @@ function compileBetween(
 function compileCast(node: ExpressionOf<'cast'>, context: Context): Term {
   const { type: from, evaluate } = compile(node.operand, context)
   const type = resolveType(node.type, context.scope.findCustomType)
-  const cast = findCast(from, type)
+  // ksqlDB's test cases require this one cast to wrap around. It must not do so on the way into a total.
+  const cast =
+    (context.scope.feedsAggregation ? undefined : findWrappingMapCast(from, type)) ?? findCast(from, type)
   if (cast === undefined)
     throw new KsqlError(`${formatType(from)} cannot be cast to ${formatType(type)}.`, node.span)
   return { type, span: node.span, evaluate: (row) => cast(evaluate(row)) }

@@ -1,6 +1,6 @@
 /** Compiles the calls that the planner takes out of an expression: aggregate functions and table functions. */
 import type { FunctionCall } from '../language/ast.ts'
-import { KsqlError } from '../types/ksql-error.ts'
+import { KsqlError, toWrongTotal } from '../types/ksql-error.ts'
 import type { Row, SqlValue } from '../types/sql-type.ts'
 import { untyped } from '../types/value-parts.ts'
 import { bindCall, findFunction } from './compile-call.ts'
@@ -14,6 +14,7 @@ export function compileAggregate(call: FunctionCall, scope: Scope): CompiledAggr
   if (found.kind !== 'aggregate') throw new KsqlError(`${call.name} is not an aggregate function.`, call.span)
   const { type, code, evaluators } = bindCall(call, found.variants, createContext(scope))
   const [first = () => null] = evaluators
+  const toFailure = (error: unknown) => toWrongTotal(locateError(error, call.span))
   const withArguments = (step: (...values: never[]) => SqlValue) => {
     const run = untyped(step)
     return (state: SqlValue, row: Row) => {
@@ -22,10 +23,11 @@ export function compileAggregate(call: FunctionCall, scope: Scope): CompiledAggr
           ? run(state, first(row))
           : run(state, ...evaluators.map((evaluate) => evaluate(row)))
       } catch (error) {
-        throw locateError(error, call.span)
+        throw toFailure(error)
       }
     }
   }
+  const check = code.check && untyped(code.check)
   return {
     type,
     stateType: code.stateType,
@@ -33,6 +35,13 @@ export function compileAggregate(call: FunctionCall, scope: Scope): CompiledAggr
     add: withArguments(code.add),
     subtract: code.subtract && withArguments(code.subtract),
     merge: untyped(code.merge),
+    check(state) {
+      try {
+        check?.(state)
+      } catch (error) {
+        throw toFailure(error)
+      }
+    },
     result: code.result === undefined ? (state) => state : untyped(code.result),
   }
 }

@@ -30,6 +30,8 @@ export interface Scope {
   readonly nowMs?: (() => number) | undefined
   /** Receives the error of a part that became null while the rest of the expression went on. */
   readonly onError?: ((error: KsqlError, row: Row) => void) | undefined
+  /** True if the values go into an aggregation, so that an error must stop the query. */
+  readonly feedsAggregation?: boolean | undefined
   /** The query's properties, such as `ksql.functions.collect_list.limit`. */
   readonly properties?: Readonly<Record<string, unknown>> | undefined
 }
@@ -37,7 +39,7 @@ export interface Scope {
 /** A checked expression. The type's kind is `NULL` for the literal NULL. */
 export interface CompiledExpression {
   readonly type: SqlType
-  /** @throws KsqlError for this row only: the caller logs it, and uses null for a column or false for a condition. */
+  /** @throws KsqlError for this row only: the caller stops the query, or logs the error and uses null. */
   readonly evaluate: (row: Row) => SqlValue
 }
 
@@ -52,6 +54,8 @@ export interface CompiledAggregate {
   readonly subtract: ((state: SqlValue, row: Row) => SqlValue) | undefined
   /** Joins the states of two sessions. */
   readonly merge: (earlier: SqlValue, later: SqlValue) => SqlValue
+  /** @throws KsqlError if the state does not fit its type. */
+  readonly check: (state: SqlValue) => void
   readonly result: (state: SqlValue) => SqlValue
 }
 

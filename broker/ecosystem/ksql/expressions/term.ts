@@ -45,7 +45,8 @@ export function constantTerm(type: SqlType, value: SqlValue, span: Span): Term {
 /** Returns any error as a KsqlError with a place. */
 export function locateError(error: unknown, span: Span): KsqlError {
   if (error instanceof KsqlError && (error === NULL_OPERAND || error.span !== undefined)) return error
-  return new KsqlError(describeError(error), span, { cause: error })
+  const code = error instanceof KsqlError ? error.code : undefined
+  return new KsqlError(describeError(error), span, { cause: error, ...(code && { code }) })
 }
 
 /** Runs a step of the compiler, and gives its errors a place. */

@@ -1,9 +1,10 @@
 /** The aggregate functions. */
 import { hash } from 'node:crypto'
-import { addInt64, type Int64, subtractInt64 } from '../../../base/int64.ts'
+import { addInt64, type Int64 } from '../../../base/int64.ts'
+import { formatDecimal, powerOfTen } from '../../../serde/values/decimal.ts'
 import { areEqual, compareValues, identityOf, isOrdered } from '../types/compare-values.ts'
-import { checkPrecision } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
+import { addExactly, checkBigint, checkDouble, checkInteger, overflowError } from '../types/overflow.ts'
 import {
   arrayOf,
   BIGINT,
@@ -22,6 +23,8 @@ import type { AggregateFunction, Aggregation, Call, Variant } from './function-t
 const MAX_COLLECTED = 1_000
 /** COUNT_DISTINCT keeps this many of the smallest hashes, and estimates the count from them when there are more. */
 const MAX_HASHES = 4_096
+/** The advice for a DECIMAL sum that overflows adds this many digits. */
+const SPARE_SUM_DIGITS = 12
 const NUMBERS = ['INTEGER', 'BIGINT', 'DOUBLE']
 
 type AggregateVariant = Variant<Aggregation>
@@ -170,12 +173,10 @@ function countDistinct(): Aggregation {
 function sum(type: SqlType): Aggregation & { subtract: Aggregation['add'] } {
   const step = (sign: 1 | -1): Aggregation['add'] => {
     if (type.kind === 'DECIMAL')
-      return (state: bigint, value: bigint | null) =>
-        checkPrecision(state + (sign > 0 ? 1n : -1n) * (value ?? 0n), type)
-    if (type.kind === 'BIGINT')
-      return (state: Int64, value: Int64 | null) => (sign > 0 ? addInt64 : subtractInt64)(state, value ?? 0)
-    if (type.kind === 'DOUBLE') return (state: number, value: number | null) => state + sign * (value ?? 0)
-    return (state: number, value: number | null) => (state + sign * (value ?? 0)) | 0
+      return (state: bigint, value: bigint | null) => state + (sign > 0 ? 1n : -1n) * (value ?? 0n)
+    if (type.kind === 'DOUBLE')
+      return (state: number, value: number | null) => addDouble(state, value ?? 0, sign)
+    return (state: Int64, value: Int64 | null) => addExactly(state, value ?? 0, sign)
   }
   return {
     stateType: type,
@@ -183,7 +184,30 @@ function sum(type: SqlType): Aggregation & { subtract: Aggregation['add'] } {
     add: step(1),
     subtract: step(-1),
     merge: step(1),
+    check: findSumCheck(type),
   }
+}
+
+function findSumCheck(type: SqlType): Aggregation['check'] {
+  if (type.kind === 'DOUBLE') return undefined
+  if (type.kind !== 'DECIMAL') return type.kind === 'BIGINT' ? checkBigint : checkInteger
+  const { precision, scale } = type
+  const wider = `DECIMAL(${precision + SPARE_SUM_DIGITS}, ${scale})`
+  return (total: bigint) => {
+    if ((total < 0n ? -total : total) < powerOfTen(precision)) return total
+    throw overflowError(
+      `${formatDecimal(total, scale)} is out of range for ${formatType(type)}. Compute it in a wider type, with CAST(… AS ${wider}).`,
+    )
+  }
+}
+
+/** @throws KsqlError if the total overflows, or cannot be restored after an infinite value or NaN. */
+function addDouble(total: number, value: number, sign: number): number {
+  if (sign < 0 && !Number.isFinite(value))
+    throw new KsqlError(
+      `A row with the value ${value} has changed, and ${value} cannot be subtracted from a total.`,
+    )
+  return checkDouble(total + sign * value, total, value)
 }
 
 function sumList({ resultType }: Call): Aggregation {
@@ -213,7 +237,7 @@ function sums(
   result: (state: Numbers) => number,
 ): Aggregation {
   const combine = (state: Numbers, other: Numbers, sign = 1) =>
-    state.map((total, index) => total + sign * (other[index] ?? 0))
+    state.map((total, index) => addDouble(total, other[index] ?? 0, sign))
   const step =
     (sign: number) =>
     (state: Numbers, x: Int64 | null, y: Int64 | null = 0) =>
@@ -229,12 +253,17 @@ function sums(
 }
 
 function correlation(): Aggregation {
-  return sums(
+  const aggregation = sums(
     ['X', 'Y', 'XX', 'YY', 'XY', 'COUNT'],
-    (x, y) => [x, y, x * x, y * y, x * y, 1],
+    (x, y) => [x, y, checkDouble(x * x, x, x), checkDouble(y * y, y, y), x * y, 1],
     ([x = 0, y = 0, xx = 0, yy = 0, xy = 0, n = 0]) =>
       (n * xy - x * y) / Math.sqrt((n * xx - x * x) * (n * yy - y * y)),
   )
+  return {
+    ...aggregation,
+    // The largest term of the result.
+    check: ([, , xx = 0, yy = 0, , n = 0]: Numbers) => checkDouble(n * xx * (n * yy), xx, yy),
+  }
 }
 
 /** The method of Youngs and Cramer, which does not lose digits to a large mean. */
@@ -245,16 +274,21 @@ function variance(finish: (variance: number) => number): Aggregation {
     stateType: doubles('SUM', 'COUNT', 'M2'),
     initial: [0, 0, 0],
     add: ([total = 0, n = 0, m2 = 0]: Numbers, x: Int64 | null) =>
-      x === null ? [total, n, m2] : [total + Number(x), n + 1, m2 + spread(Number(x), total, n)],
+      x === null ? [total, n, m2] : [addDouble(total, Number(x), 1), n + 1, m2 + spread(Number(x), total, n)],
     subtract: ([total = 0, n = 0, m2 = 0]: Numbers, x: Int64 | null) =>
       x === null
         ? [total, n, m2]
-        : [total - Number(x), n - 1, Math.max(0, m2 - spread(Number(x), total - Number(x), n - 1))],
+        : [
+            addDouble(total, Number(x), -1),
+            n - 1,
+            Math.max(0, m2 - spread(Number(x), total - Number(x), n - 1)),
+          ],
     merge: ([a = 0, n = 0, m2 = 0]: Numbers, [b = 0, k = 0, k2 = 0]: Numbers) => [
-      a + b,
+      addDouble(a, b, 1),
       n + k,
       m2 + k2 + (n * k > 0 ? ((a / n - b / k) ** 2 * n * k) / (n + k) : 0),
     ],
+    check: ([total = 0, n = 0, m2 = 0]: Numbers) => checkDouble(m2, total, n),
     result: ([, n = 0, m2 = 0]: Numbers) => (n < 2 ? 0 : finish(m2 / (n - 1))),
   }
 }

@@ -22,6 +22,11 @@ export interface Aggregation {
   readonly add: Implementation<SqlValue>
   readonly subtract?: Implementation<SqlValue> | undefined
   readonly merge: Implementation<SqlValue>
+  /**
+   * Throws a KsqlError if the state does not fit its type. It runs after a whole update, because a sum can be out of range between
+   * `subtract` and `add`.
+   */
+  readonly check?: Implementation<SqlValue> | undefined
   /** Default: the state is the result. */
   readonly result?: Implementation<SqlValue> | undefined
 }

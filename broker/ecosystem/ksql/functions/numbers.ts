@@ -1,12 +1,13 @@
 /** The functions for numbers. */
 
-import { type Int64, subtractInt64 } from '../../../base/int64.ts'
+import type { Int64 } from '../../../base/int64.ts'
 import { quoteValue } from '../../../base/quoted-text.ts'
 import { decimalToDouble, type Rounding, shiftDecimal } from '../../../serde/values/decimal.ts'
 import { doubleToBigint } from '../types/cast.ts'
 import { compareValues, isOrdered } from '../types/compare-values.ts'
 import { digitsOf, parseDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
+import { addExactly, checkBigint, checkInteger } from '../types/overflow.ts'
 import { decimalOf, formatType, type SqlValue } from '../types/sql-type.ts'
 import { defineScalars, nullable, type ScalarVariant, strict } from './define.ts'
 
@@ -33,8 +34,10 @@ const sameDecimal = (
 export const NUMBER_FUNCTIONS = defineScalars('Numbers', {
   ABS: [
     'The value without its sign.',
-    strict('value INTEGER', 'INTEGER', (value: number) => Math.abs(value) | 0),
-    strict('value BIGINT', 'BIGINT', (value: Int64) => (value < 0 ? subtractInt64(0, value) : value)),
+    strict('value INTEGER', 'INTEGER', (value: number) => checkInteger(Math.abs(value))),
+    strict('value BIGINT', 'BIGINT', (value: Int64) =>
+      value < 0 ? checkBigint(addExactly(0, value, -1)) : value,
+    ),
     real(Math.abs),
     sameDecimal('value DECIMAL', (value) => (value < 0n ? -value : value)),
   ],

@@ -46,7 +46,7 @@ export function planAggregation(
   const scope = scopeOf(flow.layout, context)
   const keys = groupBy.map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
   for (const { type, expression } of keys) checkKeyType(type, expression.span)
-  // The arguments are computed first: a repartition topic carries only them, and one that fails is null for its function alone.
+  // The arguments are computed first: a repartition topic carries only them.
   const origins = analyzed.names.sources
     .filter(({ source }) => source.kind === 'STREAM')
     .flatMap(({ alias }) => ORIGIN_COLUMNS.map((name) => columnReference(alias, name, span)))
@@ -110,7 +110,9 @@ export function planAggregation(
     return row
   }
   const table = states.mapValues(
-    (stateRow, groupKey) => toRow(rowOfKey(groupKey), stateRow, windowOfKey(groupKey)),
+    // A row that leaves its group is only subtracted, which can overflow too.
+    (stateRow, groupKey) =>
+      toRow(rowOfKey(groupKey), checkStates(aggregates, stateRow), windowOfKey(groupKey)),
     { name: 'aggregate-results', span },
   )
   const closeDelayMs =
@@ -180,10 +182,19 @@ function checkAggregates(
   }
 }
 
+function checkStates(aggregates: readonly CompiledAggregate[], states: Row): Row {
+  for (let index = 0; index < aggregates.length; index++) aggregates[index]?.check(states[index] ?? null)
+  return states
+}
+
 function createAggregator(aggregates: readonly CompiledAggregate[]) {
   return {
     initial: (): Row => aggregates.map(({ initial }) => initial),
-    add: (states: Row, row: Row): Row => aggregates.map(({ add }, index) => add(states[index] ?? null, row)),
+    add: (states: Row, row: Row): Row =>
+      checkStates(
+        aggregates,
+        aggregates.map(({ add }, index) => add(states[index] ?? null, row)),
+      ),
     merge: (left: Row, right: Row): Row =>
       aggregates.map(({ merge }, index) => merge(left[index] ?? null, right[index] ?? null)),
     subtract: (states: Row, row: Row): Row =>

@@ -6,7 +6,7 @@ import type { FunctionRegistry } from '../functions/function-types.ts'
 import type { ColumnReference, Expression, Name, Span } from '../language/ast.ts'
 import { fingerprintOf } from '../language/expression-tree.ts'
 import { quoteName } from '../language/suggest-name.ts'
-import { KsqlError } from '../types/ksql-error.ts'
+import { KsqlError, toWrongTotal } from '../types/ksql-error.ts'
 import { formatType, type Row, type SqlType, type SqlValue } from '../types/sql-type.ts'
 import type { DataSource } from './data-source.ts'
 import type { SchemaRegistryAccess } from './schema-access.ts'
@@ -18,6 +18,8 @@ export type Properties = Readonly<Record<string, unknown>>
 export interface PlanContext {
   /** For a query of an earlier release. A longer grace period would open windows again whose state it has deleted. */
   readonly keepsGracePeriod?: boolean
+  /** True for the steps whose rows go into an aggregation. */
+  readonly feedsAggregation?: boolean
   /** @throws KsqlError */
   readonly getSource: (name: Name) => DataSource
   readonly findCustomType: (name: string) => SqlType | undefined
@@ -34,7 +36,7 @@ export type Layout = readonly { readonly expression: Expression; readonly type: 
 /** Receives the errors of a row. */
 export type ErrorSink = Pick<RecordContext, 'report'>
 
-/** An expression that reports its errors and returns null for them. */
+/** An expression that reports its errors and returns null for them. It throws the errors that stop the query. */
 export interface Evaluator {
   readonly type: SqlType
   readonly evaluate: (row: Row, errors: ErrorSink) => SqlValue
@@ -65,7 +67,7 @@ export function scopeOf(layout: Layout, context: PlanContext): Scope {
       computedKinds.has(node.kind) && !isLiteral(node) ? slots.get(fingerprintOf(node)) : undefined,
     findCustomType: context.findCustomType,
     functions: context.functions,
-
+    feedsAggregation: context.feedsAggregation,
     properties: context.properties,
   }
 }
@@ -78,7 +80,12 @@ export function isLiteral({ kind }: Expression): boolean {
 /** Compiles with `compile`, and passes the errors of each row to the sink that comes with the row. */
 export function reportingErrors(scope: Scope, compile: (scope: Scope) => CompiledExpression): Evaluator {
   let sink: ErrorSink | undefined
-  const { type, evaluate } = compile({ ...scope, onError: (error) => sink?.report(error) })
+  const onError = (error: KsqlError) => {
+    if (error.code === 'overflow') throw error
+    if (scope.feedsAggregation) throw toWrongTotal(error)
+    sink?.report(error)
+  }
+  const { type, evaluate } = compile({ ...scope, onError })
   return {
     type,
     evaluate(row, errors) {
@@ -87,7 +94,7 @@ export function reportingErrors(scope: Scope, compile: (scope: Scope) => Compile
         return evaluate(row)
       } catch (error) {
         if (!(error instanceof KsqlError)) throw error
-        errors.report(error)
+        onError(error)
         return null
       }
     },

@@ -45,6 +45,7 @@ import { compileTimestampColumn } from './timestamp-column.ts'
 export interface PersistentPlan {
   readonly topology: Topology
   readonly outline: Outline
+  readonly hasAggregation: boolean
   /** For a table: its store. A row has the table's columns outside of the key, in their order. */
   readonly view: TableView | null
   /** True if the results get another time than the one by which the records were put in order. */
@@ -153,6 +154,7 @@ export function planSink(
   return {
     topology: planning.builder.build(),
     outline: outlineOf(body),
+    hasAggregation: analyzed.groupBy !== null,
     view,
     isReordered: timestamp !== undefined && planning.resultTime === undefined,
     stateSignature: flow.stateSignature,
@@ -181,6 +183,7 @@ export function planSourceTable(source: DataSource, context: PlanContext, span: 
   return {
     topology: planning.builder.build(),
     outline: { query: null, sources: [from], select: [], shapes: planning.shapes },
+    hasAggregation: false,
     view: { store: `table-${source.name}`, read: (stored) => stored.value.slice(skippedCount) },
     stateSignature,
     prepare: (record) => prepareReaders(planning, record),

@@ -52,18 +52,20 @@ export function planQueryBody(
     shapes: new Map(),
     readers: [],
   }
-  let flow = planJoins(analyzed, planning)
-  if (where !== null) flow = planFilter(flow, { name: 'where', condition: where }, context)
+  const inputContext = { ...context, feedsAggregation: groupBy !== null }
+  const inputPlanning = { ...planning, context: inputContext }
+  let flow = planJoins(analyzed, inputPlanning)
+  if (where !== null) flow = planFilter(flow, { name: 'where', condition: where }, inputContext)
   if (partitionBy !== null) {
     const span = query.partitionBy?.span ?? query.span
     flow = planPartitionBy(flow, { expressions: partitionBy, span }, context)
     planning.shapes.set('partition-by', shapeOf(flow))
   }
   if (tableFunctions.length > 0) {
-    flow = planTableFunctions(flow, tableFunctions, context)
+    flow = planTableFunctions(flow, tableFunctions, inputContext)
     planning.shapes.set('table-functions', shapeOf(flow))
   }
-  if (groupBy !== null) flow = planAggregation(flow, { ...analyzed, groupBy }, planning)
+  if (groupBy !== null) flow = planAggregation(flow, { ...analyzed, groupBy }, inputPlanning)
   if (having !== null) flow = planFilter(flow, { name: 'having', condition: having }, context)
 
   const selected = select.map(({ expression }) => expression)

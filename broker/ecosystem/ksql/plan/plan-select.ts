@@ -27,7 +27,7 @@ export interface RowInfo {
 export type RowListener = (row: Row, info: RowInfo) => void
 
 /** A query that runs as a transient topology. A pull query stops at the end of its topic, and always starts at the beginning. */
-export interface TopologyPlan extends Pick<PersistentPlan, 'prepare' | 'outline'> {
+export interface TopologyPlan extends Pick<PersistentPlan, 'prepare' | 'outline' | 'hasAggregation'> {
   readonly kind: 'push' | 'pull-stream'
   readonly columns: readonly ResultColumn[]
   readonly limit: number | null
@@ -79,6 +79,7 @@ export function planTransientQuery(
     sourceNames: analyzed.names.sources.map(({ source }) => source.name),
     topology: planning.builder.build(),
     outline: outlineOf(body),
+    hasAggregation: analyzed.groupBy !== null,
     prepare: (record) => prepareReaders(planning, record),
   }
 }

@@ -71,6 +71,21 @@ it('logs the topic that a result did not fit', async () => {
   ).toBe('["LISTS"]')
 })
 
+it('stops a sum that overflows, and continues after either advice', async () => {
+  const sum = (argument: string, where = '') =>
+    `TABLE takings AS SELECT k, SUM(${argument}) AS n FROM tills ${where} GROUP BY k;`
+  const id = await create(`${declare('tills').replace('BIGINT', 'DECIMAL(3, 0)')} CREATE ${sum('n')}`)
+  for (const n of [600, 500, 1]) await send('tills', 0, n)
+  await expect
+    .poll(() => ksql(`EXPLAIN ${id};`))
+    .toMatch(/offset 1 of tills-0: 1100 is out of range.*has stopped/)
+  expect(await select('SELECT k, SUM(n) FROM tills GROUP BY k EMIT CHANGES;')).toContain('DECIMAL(15, 0)')
+  await ksql(`CREATE OR REPLACE ${sum('n', 'WHERE n != 500')}`)
+  expect(await select('SELECT n FROM takings;')).toBe('[601]')
+  await ksql(`DROP TABLE takings; CREATE ${sum('CAST(n AS DECIMAL(15, 0))')}`)
+  expect(await select('SELECT n FROM takings;')).toBe('[1101]')
+})
+
 it('computes a corrected query and those that follow it again', async () => {
   const id = await create(
     `${declare('sales')} CREATE STREAM large WITH (PARTITIONS = 3, RETENTION_MS = 123456789) AS SELECT * FROM sales WHERE n < 10;`,

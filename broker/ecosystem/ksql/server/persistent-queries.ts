@@ -9,6 +9,7 @@ import { QueryMap } from '../debug/query-map.ts'
 import { QueryWatch, SAMPLE_INTERVAL_MS } from '../debug/query-watch.ts'
 import type { StopReason } from '../engine/engine-environment.ts'
 import type { CatalogReader, PersistentQuery } from '../engine/index.ts'
+import { stopsQuery } from '../plan/stops-query.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { describeOrderLimits } from './order-limits.ts'
 import type { ProcessingLog } from './processing-log.ts'
@@ -107,7 +108,7 @@ export class PersistentQueries {
         onRecordError: (error) => {
           errors.add(error)
           log?.write(query.id, error)
-          return 'continue'
+          return plan !== null && stopsQuery(error, plan) ? 'fail' : 'continue'
         },
       })
     const runner =

@@ -34,8 +34,14 @@ export function hasMisplacedKeys(metrics: RunMetrics | null): boolean {
   return metrics?.warningKinds.includes('partitioner') ?? false
 }
 
-/** Replaces the library's advice after a change of partitions. */
+/** Says why a persistent query has failed, with advice in the terms of streaming SQL. */
 export function describeFailure(error: StreamsError | null | undefined): string | undefined {
+  if (error?.code === 'record-failed')
+    return (
+      `${error.message.replace(/\.$/, '')}. The query has stopped, because its result would be wrong. ` +
+      'To leave out such records, add a WHERE condition with CREATE OR REPLACE. ' +
+      'To change a type, an aggregate function or GROUP BY, drop the result and create it again.'
+    )
   if (error?.code !== 'not-co-partitioned') return error?.message
   return `${error.message.replace(/\. [^.]+$/, '')}. Process the query again from the beginning, with REPROCESS.`
 }

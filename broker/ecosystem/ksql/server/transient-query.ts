@@ -6,6 +6,7 @@ import { QueryMap } from '../debug/query-map.ts'
 import { findOpenWindows } from '../debug/state-rows.ts'
 import type { TopologyPlan } from '../engine/index.ts'
 import type { Query } from '../language/ast.ts'
+import { stopsQuery } from '../plan/stops-query.ts'
 import type { KsqlServer } from './ksql-server.ts'
 import { ErrorTally } from './processing-log.ts'
 import { describeLosses, toNotices } from './query-notices.ts'
@@ -62,7 +63,7 @@ export async function runTopology(
         transient: { stopsAtEnd, waitForReader: () => waiting.whenRoom() },
         onRecordError: (error) => {
           errors.add(error)
-          return 'continue'
+          return stopsQuery(error, plan) ? 'fail' : 'continue'
         },
       }),
   )

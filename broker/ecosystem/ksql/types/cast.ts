@@ -1,9 +1,10 @@
 /** Conversions between types. */
-import { type Int64, toInt64 } from '../../../base/int64.ts'
+import type { Int64 } from '../../../base/int64.ts'
 import { DAY_MS } from '../../../base/units.ts'
 import { toTimeOfDay } from '../../../serde/values/calendar.ts'
 import { decimalToDouble, shiftDecimal } from '../../../serde/values/decimal.ts'
 import { checkPrecision, digitsOf, fitDecimal, parseDecimal, widenDigits } from './decimal.ts'
+import { checkBigint, checkInteger } from './overflow.ts'
 import { BIGINT, DOUBLE, isNumeric, isSameType, type SqlType, type SqlValue } from './sql-type.ts'
 import { isTimeKind, parseTimeText } from './time-text.ts'
 import { type Entries, type List, unlessNull } from './value-parts.ts'
@@ -26,6 +27,14 @@ export function findCast(from: SqlType, to: SqlType): Cast | undefined {
     return keepValue
   const cast = findTypedCast(from, to)
   return cast && unlessNull(cast)
+}
+
+/** Returns ksqlDB's cast from a map of BIGINT to a map of INTEGER, whose values wrap around. Returns undefined for other types. */
+export function findWrappingMapCast(from: SqlType, to: SqlType): Cast | undefined {
+  if (from.kind !== 'MAP' || to.kind !== 'MAP' || !isSameType(from.key, to.key)) return undefined
+  if (from.value.kind !== 'BIGINT' || to.value.kind !== 'INTEGER') return undefined
+  const wrap = unlessNull((value: Int64) => Number(BigInt.asIntN(32, BigInt(value))))
+  return unlessNull((map: Entries) => new Map([...map].map(([key, value]) => [key, wrap(value)])))
 }
 
 /** Returns the type that holds the values of two numeric types. */
@@ -77,22 +86,18 @@ function findNumberCast(from: SqlType, to: SqlType): TypedCast {
   if (from.kind === 'DOUBLE') {
     if (to.kind === 'DECIMAL')
       return (value: number) => fitDecimal(parseDecimal(String(value)), to, 'half-up')
-    return to.kind === 'INTEGER'
-      ? (value: number) => Math.max(-(2 ** 31), Math.min(2 ** 31 - 1, value)) | 0
-      : doubleToBigint
+    return to.kind === 'INTEGER' ? (value: number) => checkInteger(Math.trunc(value) || 0) : doubleToBigint
   }
   const { scale } = digitsOf(from)
   if (to.kind === 'DECIMAL')
     return (value: Int64) => checkPrecision(shiftDecimal(BigInt(value), to.scale - scale, 'half-up'), to)
   if (to.kind === 'DOUBLE') return scale === 0 ? Number : (value: bigint) => decimalToDouble(value, scale)
-  if (to.kind === 'BIGINT') return (value: bigint) => toInt64(shiftDecimal(value, -scale, 'down'))
+  if (to.kind === 'BIGINT') return (value: bigint) => checkBigint(shiftDecimal(value, -scale, 'down'))
   return (value: Int64) =>
-    typeof value === 'number' ? value | 0 : Number(BigInt.asIntN(32, shiftDecimal(value, -scale, 'down')))
+    checkInteger(typeof value === 'number' ? value : shiftDecimal(value, -scale, 'down'))
 }
 
-/** Cuts off the fraction. As in Java, a number out of range becomes the nearest BIGINT, and NaN becomes 0. */
+/** Cuts off the fraction. As in Java, NaN becomes 0. @throws KsqlError `overflow` */
 export function doubleToBigint(value: number): Int64 {
-  const whole = Math.trunc(value) || 0
-  if (Number.isSafeInteger(whole)) return whole
-  return whole >= 2 ** 63 ? 2n ** 63n - 1n : BigInt(Math.max(whole, -(2 ** 63)))
+  return checkBigint(Math.trunc(value) || 0)
 }

@@ -9,6 +9,7 @@ import {
   shiftDecimal,
 } from '../../../serde/values/decimal.ts'
 import { KsqlError } from './ksql-error.ts'
+import { overflowError } from './overflow.ts'
 import { decimalOf, type SqlType } from './sql-type.ts'
 
 /** Returns the digits that hold every value of a DECIMAL, INTEGER or BIGINT. */
@@ -22,10 +23,10 @@ export function widenDigits(left: DecimalType, right: DecimalType): SqlType {
   return decimalOf(Math.max(left.precision - left.scale, right.precision - right.scale) + scale, scale)
 }
 
-/** Returns the value. @throws KsqlError if it has too many digits. */
+/** Returns the value. @throws KsqlError `overflow` if it has too many digits. */
 export function checkPrecision(value: bigint, { precision, scale }: DecimalType): bigint {
   if ((value < 0n ? -value : value) < powerOfTen(precision)) return value
-  throw new KsqlError(
+  throw overflowError(
     `${quoteValue(formatDecimal(value, scale))} is too large for DECIMAL(${precision}, ${scale}).`,
   )
 }

@@ -4,7 +4,8 @@ export interface Span {
   readonly end: number
 }
 
-type KsqlErrorCode = 'exists' | 'unknown-function'
+/** `overflow` stops every query. `wrong-total` is the error of an aggregate function or its input, and stops the query too. */
+type KsqlErrorCode = 'exists' | 'unknown-function' | 'overflow' | 'wrong-total'
 
 /** A mistake in a statement or in a record. The message is a sentence for the user. */
 export class KsqlError extends Error {
@@ -18,6 +19,13 @@ export class KsqlError extends Error {
     this.span = span
     this.code = options?.code
   }
+}
+
+/** Marks an error as one that would make a total wrong. */
+export function toWrongTotal(cause: KsqlError): KsqlError {
+  return cause.code === undefined
+    ? new KsqlError(cause.message, cause.span, { cause, code: 'wrong-total' })
+    : cause
 }
 
 /** Reports the failure of another service as that of the statement. */

@@ -3,6 +3,7 @@
 import type { Clock } from '../../../base/clock.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import { encodeBatch } from '../../../wire/record-batch-records.ts'
+import { StreamsError } from '../streams-error.ts'
 import type { WrittenRecord } from '../task/task-context.ts'
 import type { RunContext } from './runner-types.ts'
 
@@ -103,17 +104,22 @@ export function createTimeCheck(
 export function createWriteCheck(
   limits: WriteLimits,
   clock: Clock,
-): (record: WrittenRecord) => string | null {
+): (record: WrittenRecord) => StreamsError | null {
   const { topic, maxBytes, needsKey } = limits
   const checkTime = createTimeCheck(limits, clock)
   return (record) => {
-    if (record.key === null && needsKey) return `The record has no key, but ${topic} is compacted`
+    if (record.key === null && needsKey)
+      return new StreamsError('invalid-value', `The record has no key, but ${topic} is compacted`)
     let sizeBytes = BATCH_OVERHEAD_BYTES + (record.key?.length ?? 0) + (record.value?.length ?? 0)
     for (const { key, value } of record.headers)
       sizeBytes += HEADER_OVERHEAD_BYTES + 3 * key.length + (value?.length ?? 0)
     if (sizeBytes > maxBytes) sizeBytes = encodeBatch({ records: [record], compression: 'none' }).length
-    return sizeBytes > maxBytes
-      ? `The record needs ${sizeBytes} bytes, but max.message.bytes of ${topic} is ${maxBytes}`
-      : checkTime(record.timestampMs)
+    if (sizeBytes > maxBytes)
+      return new StreamsError(
+        'invalid-value',
+        `The record needs ${sizeBytes} bytes, but max.message.bytes of ${topic} is ${maxBytes}`,
+      )
+    const problem = checkTime(record.timestampMs)
+    return problem === null ? null : new StreamsError('invalid-timestamp', problem)
   }
 }

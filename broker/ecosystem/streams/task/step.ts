@@ -81,7 +81,8 @@ export class Step {
       counts.inCount += 1
       if (isTraced) this.trace({ type: 'in' }, { key, value, timestampMs })
       const refusal = checkTime?.(timestampMs)
-      if (refusal) return this.refuse(refusal, { key, value, timestampMs })
+      if (refusal)
+        return this.refuse(new StreamsError('invalid-timestamp', refusal), { key, value, timestampMs })
       const outcomeCount = this.#outcomeCount
       try {
         // `bind` instead of a closure, which would move the arguments of every call to the heap.
@@ -159,8 +160,8 @@ export class Step {
   }
 
   /** Fails a record that a broker would refuse. */
-  refuse(reason: string, record: StepRecord): void {
-    this.fail({ stage: 'write', error: new StreamsError('invalid-value', reason), part: null }, record)
+  refuse(error: StreamsError, record: StepRecord): void {
+    this.fail({ stage: 'write', error, part: null }, record)
   }
 
   report(error: unknown): void {

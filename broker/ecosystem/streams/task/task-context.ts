@@ -10,6 +10,7 @@ import type {
 } from '../records.ts'
 import type { StateStore, StoreSpec } from '../state/state-store.ts'
 import type { TableHistory } from '../state/table-history.ts'
+import type { StreamsError } from '../streams-error.ts'
 import type { AsyncCalls } from './async-calls.ts'
 import { type InputRecord, NO_HEADERS, NO_INPUT } from './input-record.ts'
 
@@ -62,7 +63,7 @@ export interface WrittenRecord {
 export interface TopicOutput {
   readonly partitionCount: number
   /** Returns why the topic would refuse the record, which is then not written. */
-  write(record: WrittenRecord, stamp: OrderStamp): string | undefined
+  write(record: WrittenRecord, stamp: OrderStamp): StreamsError | undefined
 }
 
 /** What a task needs from the runner or the test driver. */
