@@ -28,8 +28,9 @@ import { isSameType } from '../types/sql-type.ts'
 import type { PersistentQuery } from './catalog.ts'
 import { checkReplacement, skipExisting } from './check-existing.ts'
 import type { QueryDefinition } from './command.ts'
+import { findLongerRetention, withResultRetention } from './result-retention.ts'
 import { completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
-import { resolveTopic } from './source-topic.ts'
+import { resolveTopic, topicSettingsOf } from './source-topic.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
 import { keepRowVersions } from './table-history.ts'
 import { SINK_PROPERTIES, WithClause } from './with-clause.ts'
@@ -109,12 +110,8 @@ export async function createAsSelect(
       `The topic ${from.topic} of ${quoteName(from.name)} does not exist any more.`,
       statement.query.from.span,
     )
-  const defaults = { ...fromTopic, retentionMs: statement.query.window?.retentionMs ?? null }
-  const { partitionCount, newTopic } = await resolveTopic(draft, clause, { environment, defaults })
-  const topicSettings =
-    newTopic === null
-      ? existing?.topicSettings
-      : { replicationFactor: newTopic.replicationFactor, configs: newTopic.configs }
+  const { partitionCount, newTopic } = await resolveTopic(draft, clause, { environment, defaults: fromTopic })
+  const topicSettings = topicSettingsOf(newTopic, existing)
   const sink = completeFormats({ ...draft, partitionCount, topicSettings }, clause, properties)
   const plan = planSink(body, sink, { usesTimestampColumn: true })
   checkNoCycle(body, sink)
@@ -142,7 +139,7 @@ export async function createAsSelect(
       { type: 'putSource', source: sink },
       { type: 'putQuery', query },
     ],
-    newTopic,
+    newTopic: newTopic && (await withResultRetention(newTopic, [{ plan, sink }], environment)),
     newSchemas: [
       ...(await sinkSchemaOf(sink, 'key', context)),
       ...(await sinkSchemaOf(sink, 'value', context)),
@@ -152,7 +149,7 @@ export async function createAsSelect(
 }
 
 /** @throws KsqlError */
-export function insertSelect(statement: InsertSelect, context: StatementContext): QueryEffect {
+export async function insertSelect(statement: InsertSelect, context: StatementContext): Promise<QueryEffect> {
   const { catalog, properties, sql } = context
   const sink = catalog.getSource(statement.target)
   const refuse = (problem: string) =>
@@ -185,9 +182,15 @@ export function insertSelect(statement: InsertSelect, context: StatementContext)
     sources: sourceNamesOf(body),
     properties,
   }
+  const configs = await findLongerRetention({ plan, sink }, context.environment)
+  const notice =
+    configs === null
+      ? ''
+      : `. The retention.ms of ${sink.topic} is set to ${configs['retention.ms']}, so that it keeps the results as long as their input is kept.`
   return {
-    message: `Created query with ID ${id}`,
+    message: `Created query with ID ${id}${notice}`,
     changes: [{ type: 'putQuery', query }],
+    ...(configs !== null && { changedTopic: { name: sink.topic, configs } }),
     preview: { query, sink, plan },
   }
 }

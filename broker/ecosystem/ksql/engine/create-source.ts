@@ -19,7 +19,7 @@ import { arrayOf, BYTES, formatType, isSameType, STRING, structOf } from '../typ
 import { checkReplacement, skipExisting } from './check-existing.ts'
 import type { CatalogChange } from './command.ts'
 import { checkFormats, completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
-import { resolveTopic } from './source-topic.ts'
+import { resolveTopic, topicSettingsOf } from './source-topic.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
 import { describeCachedTopic } from './table-history.ts'
 import { SOURCE_PROPERTIES, WithClause } from './with-clause.ts'
@@ -70,7 +70,7 @@ export async function createSource(
     sql,
   }
   const { partitionCount, newTopic } = await resolveTopic(declared, clause, { environment })
-  const draft = { ...declared, partitionCount }
+  const draft = { ...declared, partitionCount, topicSettings: topicSettingsOf(newTopic, existing) }
   const columns = [
     ...(await inferPart(draft, 'key', { clause, context })),
     ...draft.columns,

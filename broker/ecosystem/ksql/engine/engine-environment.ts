@@ -36,6 +36,12 @@ export interface EngineEnvironment {
   /** Returns null if the topic does not exist. */
   describeTopic(name: string): Promise<TopicFacts | null>
   createTopic(topic: NewTopic): Promise<void>
+  /** Sets these configs of a topic, and keeps the others. */
+  configureTopic(name: string, configs: NewTopic['configs']): Promise<void>
+  /** Returns how long a topic keeps its records. It is Infinity if they do not expire, or if the configs cannot be read. */
+  readRetentionMs(name: string): Promise<number>
+  /** Returns the retention time of a topic that sets none. It is Infinity if records do not expire. */
+  readDefaultRetentionMs(): Promise<number>
   /** Deletes the topic and these subjects. What does not exist is no error. */
   deleteTopic(name: string, subjects: readonly string[]): Promise<void>
   /** Resolves when the record is written. */

@@ -32,6 +32,7 @@ import { createAsSelect, insertSelect, planStoredQuery, type QueryEffect } from 
 import { alterSource, createSource } from './create-source.ts'
 import type { EngineEnvironment } from './engine-environment.ts'
 import { reprocessQuery } from './reprocess-query.ts'
+import { withResultRetention } from './result-retention.ts'
 import { createRecord, evaluateValues, type RowValues, writableColumnsOf } from './row-values.ts'
 import { findMissingTopic } from './source-topic.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
@@ -111,7 +112,7 @@ export class KsqlEngine {
     const context = this.#statementContext(text, properties)
     const effect =
       statement.kind === 'insertSelect'
-        ? insertSelect(statement, context)
+        ? await insertSelect(statement, context)
         : await createAsSelect(statement, context)
     return effect.preview ?? null
   }
@@ -161,7 +162,11 @@ export class KsqlEngine {
     const query = this.#catalog.queries.get(queryId)
     const sink = query?.kind === 'SOURCE_TABLE' ? undefined : this.#catalog.sources.get(query?.sink ?? '')
     const topic = sink && (await findMissingTopic(sink, this.#environment))
-    if (topic) await this.#environment.createTopic(topic)
+    if (!topic) return
+    const writers = this.#catalog
+      .writersOf(sink.name)
+      .flatMap(({ plan }) => (plan === null ? [] : { plan, sink }))
+    await this.#environment.createTopic(await withResultRetention(topic, writers, this.#environment))
   }
 
   /** Returns what the planner needs to compile against the current catalog. */
@@ -188,7 +193,7 @@ export class KsqlEngine {
   }
 
   async #carryOut(
-    { message, changes, newTopic, newSchemas = [], deletedTopic, reset }: StatementEffect,
+    { message, changes, newTopic, changedTopic, newSchemas = [], deletedTopic, reset }: StatementEffect,
     sql: string,
   ): Promise<Execution> {
     if (changes.length === 0) return { message, command: null, queryId: null }
@@ -196,6 +201,7 @@ export class KsqlEngine {
     // The registry can refuse a schema, so it comes before the topic.
     for (const { subject, schema } of newSchemas) await environment.registry.register(subject, schema)
     if (newTopic) await environment.createTopic(newTopic)
+    if (changedTopic) await environment.configureTopic(changedTopic.name, changedTopic.configs)
     if (reset !== undefined) await this.#reset(reset, sql)
     const command = toCommand(sql, changes)
     await environment.storeCommand(command)

@@ -20,6 +20,7 @@ import type {
   StopReason,
   TopicFacts,
 } from './engine-environment.ts'
+import { DEFAULT_RETENTION_MS, topicRetentionMsOf } from './topic-retention.ts'
 
 /** The most records in all topics together. It ends queries that feed each other in a circle. */
 const MAX_RECORDS = 1_000_000
@@ -75,6 +76,7 @@ export class MemoryCluster implements EngineEnvironment {
   readonly functions?: FunctionRegistry
   /** The records of all topics, in the order of writing. A deleted topic leaves nulls. */
   readonly #log: (OutputRecord | null)[] = []
+  readonly #configs = new Map<string, NewTopic['configs']>()
   readonly #queries = new Map<string, RunningQuery>()
 
   constructor(functions?: FunctionRegistry) {
@@ -131,8 +133,21 @@ export class MemoryCluster implements EngineEnvironment {
     return this.topics.get(name) ?? null
   }
 
-  async createTopic({ name, partitionCount, replicationFactor }: NewTopic): Promise<void> {
+  async createTopic({ name, partitionCount, replicationFactor, configs }: NewTopic): Promise<void> {
+    this.#configs.set(name, configs)
     this.topics.set(name, { partitionCount, replicationFactor: replicationFactor ?? 1 })
+  }
+
+  async configureTopic(name: string, configs: NewTopic['configs']): Promise<void> {
+    this.#configs.set(name, { ...this.#configs.get(name), ...configs })
+  }
+
+  async readRetentionMs(name: string): Promise<number> {
+    return topicRetentionMsOf(this.#configs.get(name) ?? {})
+  }
+
+  async readDefaultRetentionMs(): Promise<number> {
+    return DEFAULT_RETENTION_MS
   }
 
   async deleteTopic(name: string, subjects: readonly string[]): Promise<void> {

@@ -24,7 +24,6 @@ export async function resolveTopic(
     readonly defaults?: {
       readonly partitionCount: number
       readonly replicationFactor: number | null
-      readonly retentionMs: number | null
     }
   },
 ): Promise<SourceTopic> {
@@ -58,13 +57,12 @@ export async function resolveTopic(
       `The topic ${topic} does not exist. Check its letter case, or add PARTITIONS to create it.`,
       clause.spanOf('KAFKA_TOPIC'),
     )
-  const retentionMs = ownRetentionMs ?? defaults?.retentionMs ?? null
   const cleanupPolicy =
     clause.text('CLEANUP_POLICY') ??
     (kind === 'STREAM' ? 'delete' : window === null ? 'compact' : 'compact,delete')
   const configs = {
     'cleanup.policy': cleanupPolicy,
-    ...(retentionMs !== null && { 'retention.ms': String(retentionMs) }),
+    ...(ownRetentionMs !== undefined && { 'retention.ms': String(ownRetentionMs) }),
   }
   const replicas = replicationFactor ?? defaults?.replicationFactor ?? 0
   return {
@@ -78,6 +76,16 @@ export async function resolveTopic(
   }
 }
 
+/** Returns what the catalog remembers about the topic that a statement creates. A replacement keeps what its predecessor had. */
+export function topicSettingsOf(
+  newTopic: NewTopic | null,
+  existing: DataSource | undefined,
+): DataSource['topicSettings'] {
+  return newTopic === null
+    ? existing?.topicSettings
+    : { replicationFactor: newTopic.replicationFactor, configs: newTopic.configs }
+}
+
 /** Returns the topic of a source as its statement declares it, or null if the topic exists. */
 export async function findMissingTopic(
   source: DataSource,
@@ -87,13 +95,11 @@ export async function findMissingTopic(
   const { statement } = parseStatement(source.sql)
   const properties =
     statement.kind === 'createSource' || statement.kind === 'createAsSelect' ? statement.properties : []
-  const retentionMs =
-    statement.kind === 'createAsSelect' ? (statement.query.window?.retentionMs ?? null) : null
   const { partitionCount } = source
   const clause = new WithClause(properties, [...SOURCE_PROPERTIES, ...SINK_PROPERTIES])
   const { newTopic } = await resolveTopic(source, clause, {
     environment,
-    defaults: { partitionCount, replicationFactor: null, retentionMs },
+    defaults: { partitionCount, replicationFactor: null },
   })
   return newTopic && { ...newTopic, ...source.topicSettings, partitionCount }
 }

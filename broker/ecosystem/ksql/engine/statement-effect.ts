@@ -20,6 +20,7 @@ export interface StatementEffect {
   readonly message: string
   readonly changes: readonly CatalogChange[]
   readonly newTopic?: NewTopic | null
+  readonly changedTopic?: Pick<NewTopic, 'name' | 'configs'>
   readonly newSchemas?: readonly { readonly subject: string; readonly schema: SchemaText }[]
   /** The queries that lose their state, and the topics that are deleted, before the changes. */
   readonly reset?: { readonly queryIds: readonly string[]; readonly topics: readonly string[] }

@@ -37,7 +37,7 @@ export interface DataSource {
   readonly topic: string
   /** The topic's partitions when the source was created. */
   readonly partitionCount: number
-  /** How a query's statement created the topic. A replacement of the statement need not repeat it. */
+  /** What the statement that created the topic has declared. A replacement of the statement need not repeat it. */
   readonly topicSettings?:
     | { readonly replicationFactor: number | null; readonly configs: Readonly<Record<string, string>> }
     | undefined

@@ -21,6 +21,7 @@ import {
   type SourceColumn,
 } from './data-source.ts'
 import type { TableView } from './flow.ts'
+import { joinDelayMsOf } from './join-delay.ts'
 import { type Outline, shapeOf } from './outline.ts'
 import {
   columnReference,
@@ -46,6 +47,8 @@ export interface PersistentPlan {
   readonly topology: Topology
   readonly outline: Outline
   readonly hasAggregation: boolean
+  /** How long after its own time a result can be written, because it waits for a window to close. */
+  readonly resultDelayMs: number
   /** For a table: its store. A row has the table's columns outside of the key, in their order. */
   readonly view: TableView | null
   /** True if the results get another time than the one by which the records were put in order. */
@@ -155,6 +158,7 @@ export function planSink(
     topology: planning.builder.build(),
     outline: outlineOf(body),
     hasAggregation: analyzed.groupBy !== null,
+    resultDelayMs: resultDelayMsOf(body),
     view,
     isReordered: timestamp !== undefined && planning.resultTime === undefined,
     stateSignature: flow.stateSignature,
@@ -184,6 +188,7 @@ export function planSourceTable(source: DataSource, context: PlanContext, span: 
     topology: planning.builder.build(),
     outline: { query: null, sources: [from], select: [], shapes: planning.shapes },
     hasAggregation: false,
+    resultDelayMs: 0,
     view: { store: `table-${source.name}`, read: (stored) => stored.value.slice(skippedCount) },
     stateSignature,
     prepare: (record) => prepareReaders(planning, record),
@@ -209,6 +214,12 @@ export function selectSpanOf({ analyzed: { query } }: QueryBody): Span {
 /** Writes columns as in CREATE, without their roles. */
 export function formatColumns(columns: readonly SqlField[]): string {
   return columns.map(({ name, type }) => `${quoteName(name)} ${formatType(type)}`).join(', ')
+}
+
+function resultDelayMsOf({ analyzed }: QueryBody): number {
+  const { window, emit } = analyzed.query
+  const windowMs = window !== null && emit === 'FINAL' ? window.sizeMs + (window.graceMs ?? 0) : 0
+  return joinDelayMsOf(analyzed) + windowMs
 }
 
 function checkSinkColumns(body: QueryBody, sink: DataSource): void {

@@ -1,6 +1,8 @@
 /** The topics of a cluster, as the engine and the server use them. */
+import { describeError } from '../../../base/logger.ts'
 import type { KafkaClient, Producer } from '../../../client/index.ts'
 import type { InsertedRecord, NewTopic, TopicFacts } from '../engine/index.ts'
+import { brokerRetentionMsOf, topicRetentionMsOf } from '../engine/topic-retention.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
 const WRITE_TIMEOUT_MS = 15_000
@@ -43,6 +45,35 @@ export class ClusterTopics {
     return Math.min(REPLICATION_FACTOR, (await this.#client.metadata({ topics: [] })).brokers.length)
   }
 
+  /** Returns Infinity if the records do not expire, or if the configs cannot be read. */
+  async readRetentionMs(name: string): Promise<number> {
+    const configs = await this.#readConfigs('topic', name)
+    return configs === null ? Number.POSITIVE_INFINITY : topicRetentionMsOf(configs)
+  }
+
+  /** Returns Kafka's default if the user may not read the configs of the brokers. */
+  async readDefaultRetentionMs(): Promise<number> {
+    const [broker] = (await this.#client.metadata({ topics: [] })).brokers
+    return brokerRetentionMsOf((broker && (await this.#readConfigs('broker', String(broker.brokerId)))) ?? {})
+  }
+
+  /** Sets these configs, and keeps the others. */
+  async configure(name: string, configs: NewTopic['configs']): Promise<void> {
+    this.checkWritable(`change the configs of the topic ${name}`)
+    const entries = Object.entries(configs)
+    const changes = entries.map(([config, value]) => ({ name: config, operation: 'set' as const, value }))
+    try {
+      await this.#client.admin.alterConfigs({ type: 'topic', name }, changes)
+    } catch (cause) {
+      const settings = entries.map((entry) => entry.join('=')).join(' and ')
+      throw new KsqlError(
+        `The topic ${name} needs ${settings}, but its configs cannot be changed: ${describeError(cause)}`,
+        undefined,
+        { cause },
+      )
+    }
+  }
+
   /** A topic that exists is no error. */
   async create({ name, partitionCount, configs, ...topic }: NewTopic): Promise<void> {
     this.checkWritable(`create the topic ${name}`)
@@ -70,5 +101,11 @@ export class ClusterTopics {
       allowAutoTopicCreation: false,
     })
     await this.#producer.send(record)
+  }
+
+  async #readConfigs(type: 'topic' | 'broker', name: string): Promise<Record<string, string | null> | null> {
+    const [result] = await this.#client.admin.describeConfigs([{ type, name }])
+    if (result?.error !== null) return null
+    return Object.fromEntries(result.configs.map((config) => [config.name, config.value]))
   }
 }

@@ -220,6 +220,9 @@ export class KsqlServer {
           ? { partitionCount: 1, replicationFactor: await topics.defaultReplicationFactor() }
           : null),
       createTopic: (topic) => topics.create(topic),
+      configureTopic: (name, configs) => topics.configure(name, configs),
+      readRetentionMs: (name) => topics.readRetentionMs(name),
+      readDefaultRetentionMs: () => topics.readDefaultRetentionMs(),
       deleteTopic: async (name, subjects) => {
         await topics.delete(name)
         for (const subject of subjects) await registry.deleteSubject(subject)

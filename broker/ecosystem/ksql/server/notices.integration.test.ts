@@ -250,6 +250,26 @@ it('skips a record from the future in a push query too, and pulls only final win
   expect(await select(`${count} LIMIT 2;`)).toBe('["a",1] ["a",3]')
 })
 
+it('keeps results and state as long as the input, whatever their time', async () => {
+  const id = await create(`${declare('yearly').replace(');', ', RETENTION_MS = 31536000000);')}
+    ${declare('dated').replace(');', ", TIMESTAMP = 'n');")}
+    CREATE STREAM copied AS SELECT * FROM yearly;
+    CREATE TABLE days AS SELECT n, COUNT(*) AS c FROM dated WINDOW TUMBLING (SIZE 1 DAY) GROUP BY n;`)
+  const retentionOf = async (name: string) => {
+    const [topic] = await client.admin.describeConfigs([{ type: 'topic', name }])
+    return ['retention.ms', 'retention.bytes']
+      .map((wanted) => topic?.configs.find((config) => config.name === wanted)?.value)
+      .join()
+  }
+  expect(await retentionOf('COPIED')).toBe('31536000000,-1')
+  const internal = [...(await client.metadata({ fresh: true })).topics.keys()].filter((name) =>
+    name.includes(id),
+  )
+  expect(await Promise.all(['DAYS', ...internal].map(retentionOf))).toEqual(['-1,-1', '-1,-1', '-1,-1'])
+  await ksql('INSERT INTO copied SELECT * FROM dated;')
+  await expect.poll(() => retentionOf('COPIED')).toBe('-1,-1')
+})
+
 it('warns of results that are older than the retention of their topic', async () => {
   await ksql(`${declare('past').replace(');', ", TIMESTAMP = 'n');")}
     CREATE STREAM gone WITH (RETENTION_MS = 3600000) AS SELECT * FROM past;`)

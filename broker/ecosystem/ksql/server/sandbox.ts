@@ -31,6 +31,7 @@ export function createSandbox(real: EngineEnvironment): EngineEnvironment {
         return id
       },
     },
+    configureTopic: ignore,
     produce: ignore,
     storeCommand: ignore,
     startQuery: ignore,

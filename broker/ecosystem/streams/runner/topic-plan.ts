@@ -16,6 +16,7 @@ const LOOKUP_RETRY_DELAY_MS = 200
 const REPARTITION_CONFIGS = {
   'cleanup.policy': 'delete',
   'retention.ms': '-1',
+  'retention.bytes': '-1',
   'segment.bytes': String(50 * MIB),
 }
 
@@ -199,6 +200,7 @@ function changelogConfigs({ kind, retentionMs, expiresByTimestamp }: StoreSpec):
   const policy = kind === 'join' ? 'delete' : 'compact,delete'
   return {
     'cleanup.policy': policy,
+    'retention.bytes': '-1',
     // The broker would expire the state of old records by its clock, so the runner purges these topics.
     'retention.ms': expiresByTimestamp
       ? '-1'
