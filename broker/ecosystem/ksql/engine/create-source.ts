@@ -18,6 +18,8 @@ import { KsqlError } from '../types/ksql-error.ts'
 import { arrayOf, BYTES, formatType, isSameType, STRING, structOf } from '../types/sql-type.ts'
 import { checkReplacement, skipExisting } from './check-existing.ts'
 import type { CatalogChange } from './command.ts'
+import { FORMATS_BY_SCHEMA } from './infer-source.ts'
+import { adviseStatement, findFormatMismatch } from './source-advice.ts'
 import { checkFormats, completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
 import { resolveTopic, topicSettingsOf } from './source-topic.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
@@ -76,7 +78,7 @@ export async function createSource(
     ...draft.columns,
     ...(await inferPart(draft, 'value', { clause, context })),
   ]
-  checkColumns(columns, statement)
+  await checkInferredColumns({ ...draft, columns }, statement, context)
   const source = completeFormats({ ...draft, columns }, clause, properties)
   compileTimestampColumn(source, context)
   if (existing !== undefined) {
@@ -104,7 +106,7 @@ export async function createSource(
     message: `${kind === 'STREAM' ? 'Stream' : 'Table'} created${notice && `.${notice}`}`,
     changes,
     newTopic,
-    newSchemas: await findMissingSchemas(source, context),
+    newSchemas: await findMissingSchemas(source, { clause, context }),
   }
 }
 
@@ -183,17 +185,35 @@ function checkColumns(
       throw new KsqlError(`There are two columns named ${quoteName(name)}.`, spanOf(name))
     seenNames.add(name)
   }
+}
+
+/** Checks the declared and the inferred columns together. A user cannot rename an inferred column, so the advice lists them all. */
+async function checkInferredColumns(
+  source: DataSource,
+  statement: CreateSource,
+  context: StatementContext,
+): Promise<void> {
+  const { columns } = source
+  const refuse = async (problem: string, fallback = '') =>
+    new KsqlError(problem + (await adviseStatement(source, context, fallback)), statement.name.span)
+  checkColumns(resolveColumns(statement.columns, source.kind, context), statement)
+  const clash = columns.find(
+    ({ name }, index) => isSystemColumn(name) || columns.findIndex((other) => other.name === name) < index,
+  )
+  if (clash !== undefined)
+    throw await refuse(
+      `The schema has a field ${quoteName(clash.name)}, and another column has this name.`,
+      ' List all columns in the statement, and leave out this field or rename the other column.',
+    )
   if (columns.length === 0)
-    throw new KsqlError(
+    throw await refuse(
       'The statement needs a list of columns, because its formats have no schema in the registry.',
-      statement.name.span,
     )
-  if (statement.sourceKind === 'TABLE' && !columns.some(({ role }) => role === 'key')) {
-    throw new KsqlError(
-      `A table needs a key column, such as (ID STRING PRIMARY KEY). With a schema in the registry, the other columns can be left out.`,
-      statement.name.span,
+  if (source.kind === 'TABLE' && !columns.some(({ role }) => role === 'key'))
+    throw await refuse(
+      'A table needs a key column.',
+      ' Declare one, such as (ID STRING PRIMARY KEY). With a schema in the registry, the other columns can be left out.',
     )
-  }
 }
 
 /** Returns the columns of a part's schema, if the statement declares none and the format uses the registry. */
@@ -220,15 +240,20 @@ async function inferPart(
       ? await context.registry.findLatest(subject)
       : await fetchSchemaById(schemaId, source[part], context.registry)
   if (registered === null) {
-    const alternative = part === 'key' ? ", or set KEY_FORMAT = 'NONE' to ignore the keys" : ''
+    const alternative =
+      part === 'key' && source.kind === 'STREAM'
+        ? " To ignore the keys, set KEY_FORMAT = 'NONE', and use VALUE_FORMAT instead of FORMAT."
+        : ''
+    const fallback = ` Wait until a producer has written ${format} ${part}s, or list the ${part} columns.${alternative}`
     throw new KsqlError(
-      `The schema registry has no subject ${subject} from which to infer the columns. List the ${part} columns${alternative}.`,
+      (await findFormatMismatch(source, part, context)) ??
+        `The schema registry has no subject ${subject} from which to infer the columns.${await adviseStatement(source, context, fallback)}`,
       clause.spanOf('KAFKA_TOPIC'),
     )
   }
   if (registered.schema.type !== schemaType)
     throw new KsqlError(
-      `The subject ${subject} has a schema of the type ${registered.schema.type}, which the format ${format} cannot use.`,
+      `The subject ${subject} has a schema of the type ${registered.schema.type}, which the format ${format} cannot use.${await adviseStatement(source, context, ` Use the format ${FORMATS_BY_SCHEMA[registered.schema.type]}.`)}`,
       clause.spanOf(`${prefix}_FORMAT`),
     )
   const isWrapped =
@@ -245,8 +270,11 @@ async function inferPart(
   return fields.map(({ name, type }) => ({ name, type, role: part, headerKey: null }))
 }
 
-/** Declared columns become the topic's schema only if it has none. */
-async function findMissingSchemas(source: DataSource, { registry }: StatementContext) {
+/** Declared columns become the topic's schema only if it has none. @throws KsqlError if its records have another format. */
+async function findMissingSchemas(
+  source: DataSource,
+  { clause, context }: { clause: WithClause; context: StatementContext },
+) {
   const schemas = []
   for (const part of ['key', 'value'] as const) {
     const spec = formatSpecOf(source, part)
@@ -254,11 +282,13 @@ async function findMissingSchemas(source: DataSource, { registry }: StatementCon
     if (
       FORMATS[spec.format].schemaType === null ||
       spec.columns.length === 0 ||
-      source.isReadOnly ||
       source[part].schemaId !== undefined
     )
       continue
-    if ((await registry.findLatest(subject)) === null) schemas.push({ subject, schema: createSchema(spec) })
+    if ((await context.registry.findLatest(subject)) !== null) continue
+    const mismatch = await findFormatMismatch(source, part, context)
+    if (mismatch !== null) throw new KsqlError(mismatch, clause.spanOf('KAFKA_TOPIC'))
+    if (!source.isReadOnly) schemas.push({ subject, schema: createSchema(spec) })
   }
   return schemas
 }

@@ -28,6 +28,9 @@ export interface InsertedRecord {
   readonly timestampMs: number
 }
 
+/** One of the newest records of a topic. */
+export type SampledRecord = Pick<InsertedRecord, 'key' | 'value'>
+
 /** Why a query stops. */
 export type StopReason = 'terminated' | 'replaced' | 'reset'
 
@@ -35,6 +38,8 @@ export type StopReason = 'terminated' | 'replaced' | 'reset'
 export interface EngineEnvironment {
   /** Returns null if the topic does not exist. */
   describeTopic(name: string): Promise<TopicFacts | null>
+  /** Returns some of the newest records. Returns none if the topic is missing or cannot be read. */
+  sampleTopic(name: string): Promise<readonly SampledRecord[]>
   createTopic(topic: NewTopic): Promise<void>
   /** Sets these configs of a topic, and keeps the others. */
   configureTopic(name: string, configs: NewTopic['configs']): Promise<void>

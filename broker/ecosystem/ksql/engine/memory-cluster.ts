@@ -133,6 +133,10 @@ export class MemoryCluster implements EngineEnvironment {
     return this.topics.get(name) ?? null
   }
 
+  async sampleTopic(name: string): Promise<OutputRecord[]> {
+    return this.recordsOf(name)
+  }
+
   async createTopic({ name, partitionCount, replicationFactor, configs }: NewTopic): Promise<void> {
     this.#configs.set(name, configs)
     this.topics.set(name, { partitionCount, replicationFactor: replicationFactor ?? 1 })

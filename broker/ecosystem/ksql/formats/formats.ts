@@ -144,7 +144,9 @@ export function inferColumns(
     throw new KsqlError(`The Protobuf schema has no message ${spec.schemaFullName}.`)
   })(undefined)
   if (schema === null)
-    throw new KsqlError('The JSON Schema has no SQL type. List the columns in the statement.')
+    throw new KsqlError(
+      'The JSON Schema has no SQL type. List the columns in the statement, without a schema id.',
+    )
   const type = toSqlType(schema, spec.keepsCase === true)
   if (spec.isUnwrapped && text.type !== 'PROTOBUF') return [{ name: spec.isKey ? 'ROWKEY' : 'ROWVAL', type }]
   if (type.kind === 'STRUCT') return type.fields

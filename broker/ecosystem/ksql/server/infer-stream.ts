@@ -1,73 +1,16 @@
 /** Writes the CREATE statement for a topic, from its newest records or its schemas. */
-import { isEnvelope } from '../../../base/paths/is-envelope.ts'
-import { listJsonProperties, parseJsonNode } from '../../../serde/json-text/json-node.ts'
-import { inferShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '../../../serde/json-text/shape.ts'
-import { readSchemaFrame } from '../../../serde/schema-frame.ts'
-import { isJson, readText } from '../../../serde/text-decoder.ts'
-import { MAX_DECIMAL_DIGITS } from '../../../serde/values/decimal.ts'
-import type { FormatName } from '../formats/format.ts'
-import { inferColumns } from '../formats/formats.ts'
-import { quoteName } from '../language/suggest-name.ts'
-import { isSystemColumn } from '../plan/data-source.ts'
-import {
-  arrayOf,
-  BIGINT,
-  BOOLEAN,
-  BYTES,
-  DOUBLE,
-  decimalOf,
-  INTEGER,
-  mapOf,
-  type SqlField,
-  type SqlType,
-  STRING,
-  structOf,
-} from '../types/sql-type.ts'
+import { inferSource, writeCreateStatement } from '../engine/infer-source.ts'
 import type { KsqlServer } from './ksql-server.ts'
 import { sampleTopic } from './read-topic.ts'
-
-/** Deeper values are read as JSON text. */
-const MAX_DEPTH = 8
-/** Leaves room for numbers that the sample lacks. */
-const MIN_PRECISION = 38
-const MAX_TYPE_CHARACTERS = 80
-const OTHER_ROWS = new Map(Object.entries({ BEFORE: 'AFTER', AFTER: 'BEFORE' }))
-const FORMATS_BY_SCHEMA = { AVRO: 'AVRO', JSON: 'JSON_SR', PROTOBUF: 'PROTOBUF' } as const
-
-/** Connect's logical types, which JSON holds in a form that is hard to read. */
-const HINTS = [
-  [
-    /\.data\.(VariableScale)?Decimal"/,
-    'A decimal is base64 by default. For numbers, set decimal.handling.mode=double in Debezium.',
-  ],
-  [/\.(data|time)\.Date"/, 'A date is a number of days. FROM_DAYS(CAST(… AS INT)) converts it.'],
-] as const
-
-interface Part {
-  readonly format: FormatName
-  readonly columns: readonly SqlField[]
-  readonly hints?: readonly string[]
-}
 
 /** Returns the statement, for a name that is free. @throws KsqlError */
 export async function inferStream(server: KsqlServer, topic: string, signal: AbortSignal): Promise<string> {
   const records = await sampleTopic(server, topic, signal)
-  const readPart = async (part: 'key' | 'value'): Promise<Part | null> => {
-    const payloads = records.flatMap((record) => record[part] ?? [])
-    const hasFrames = payloads.every((bytes) => readSchemaFrame(bytes) !== null)
-    const schema =
-      hasFrames && server.parts.options.schemaRegistry
-        ? (await server.registry.findLatest(`${topic}-${part}`))?.schema
-        : undefined
-    if (schema === undefined) return inferPart(payloads, part)
-    const format = FORMATS_BY_SCHEMA[schema.type]
-    const isKey = part === 'key'
-    return {
-      format,
-      columns: inferColumns(schema, { format, isKey, isUnwrapped: isKey && format !== 'PROTOBUF' }),
-    }
-  }
-  const [key, value] = [await readPart('key'), await readPart('value')]
+  const parts = await inferSource(
+    topic,
+    records,
+    server.parts.options.schemaRegistry ? server.registry : null,
+  )
   const { sources } = server.engine.catalog
   const base = topic
     .toUpperCase()
@@ -75,87 +18,11 @@ export async function inferStream(server: KsqlServer, topic: string, signal: Abo
     .replace(/^(?=\d)/, '_')
   let name = base
   for (let number = 2; sources.has(name); number += 1) name = `${base}_${number}`
-  const valueColumns = (value?.columns ?? [{ name: 'VALUE', type: STRING }]).filter(
-    (column) => !isSystemColumn(column.name),
-  )
-  const keyLines = (key?.columns ?? []).map((column) => {
-    const isTaken = valueColumns.some((other) => other.name === column.name)
-    return `${quoteName(isTaken ? `${column.name}_KEY` : column.name)} ${writeType(column.type)} KEY`
-  })
-  const lines = [
-    ...keyLines,
-    ...valueColumns.map((column) => `${quoteName(column.name)} ${writeType(column.type, '  ')}`),
-  ]
-  const formats = `${key === null ? '' : `KEY_FORMAT = '${key.format}', `}VALUE_FORMAT = '${value?.format ?? 'KAFKA'}'`
+  const { value } = parts
   const remark =
     value === null
       ? 'The topic has no values yet, so its columns are not known.'
       : `The columns are from ${value.format === 'JSON' || value.format === 'KAFKA' ? `${records.length} of the newest records` : 'the latest schema'}.`
-  return `-- ${[remark, ...(value?.hints ?? [])].join('\n-- ')}\nCREATE STREAM ${quoteName(name)} (\n  ${lines.join(',\n  ')}\n) WITH (KAFKA_TOPIC = '${topic}', ${formats});`
-}
-
-/** Returns the format and the columns of payloads without a schema, or null if there are none. */
-export function inferPart(payloads: readonly Buffer[], part: 'key' | 'value'): Part | null {
-  if (payloads.length === 0) return null
-  const texts = payloads.map(readText).filter((text) => typeof text === 'string')
-  const objects = texts.filter((text) => /^\s*\{/.test(text) && isJson(text))
-  // A few broken records must not hide the format.
-  if (objects.length * 2 > payloads.length) {
-    const nodes = objects.map((text) => parseJsonNode(text, { allowsDuplicateKeys: true }))
-    // Upper-case names match the fields in any letter case, and need no quotes.
-    const nameOf = (key: string) => (/^\w+$/.test(key) ? key.toUpperCase() : key)
-    const shape = inferShape(nodes, { nameOf, isRecord: true })
-    // JsonConverter repeats the schema in each record.
-    const hasEnvelopes = nodes.every((node, index) =>
-      isEnvelope(objects[index] ?? '', listJsonProperties(node)),
-    )
-    const fields = shape.fields.filter(({ name }) => !hasEnvelopes || name !== 'SCHEMA')
-    const type = typeOf({ ...shape, fields }, 0)
-    const hints = HINTS.flatMap(([name, hint]) =>
-      hasEnvelopes && objects.some((text) => name.test(text)) ? hint : [],
-    )
-    if (type.kind === 'STRUCT' && type.fields.length > 0)
-      return { format: 'JSON', columns: part === 'key' ? [{ name: 'ROWKEY', type }] : type.fields, hints }
-  }
-  const hasSize = (size: number) => payloads.every(({ length }) => length === size)
-  const type = texts.length === payloads.length ? STRING : hasSize(4) ? INTEGER : hasSize(8) ? BIGINT : BYTES
-  return { format: 'KAFKA', columns: [{ name: part === 'key' ? 'ROWKEY' : 'VALUE', type }] }
-}
-
-/** `twin` is the same place in the other row of a change event. It gives the type if the sample has only nulls. */
-function typeOf(shape: Shape, depth: number, twin?: Shape): SqlType {
-  const kinds = shape.kinds & ~(Kind.null | Kind.missing)
-  if (kinds === 0 && twin !== undefined) return typeOf(twin, depth)
-  if (kinds === Kind.boolean) return BOOLEAN
-  if (kinds !== 0 && !(kinds & ~NUMBER_KINDS)) {
-    const type = numberTypeOf(shape)
-    if (type !== 'decimal') return type === 'int64' ? BIGINT : DOUBLE
-    const precision = Math.max(MIN_PRECISION, shape.digits + shape.scale)
-    return precision > MAX_DECIMAL_DIGITS ? STRING : decimalOf(precision, shape.scale)
-  }
-  if (depth > MAX_DEPTH || (kinds !== Kind.list && kinds !== Kind.object)) return STRING
-  const item = shape.items === null ? STRING : typeOf(shape.items, depth + 1)
-  if (kinds === Kind.list) return arrayOf(item)
-  const fields = shape.fields.filter(({ name }) => name !== '')
-  const twinOf = (name: string) =>
-    twin?.fields.find((field) => field.name === name) ??
-    fields.find((field) => field.name === OTHER_ROWS.get(name))
-  return fields.length === 0
-    ? mapOf(STRING, item)
-    : structOf(
-        fields.map((field) => ({ name: field.name, type: typeOf(field, depth + 1, twinOf(field.name)) })),
-      )
-}
-
-/** With `indent`, a long struct gets one line for each field. */
-function writeType(type: SqlType, indent?: string): string {
-  if (type.kind === 'ARRAY') return `ARRAY<${writeType(type.item, indent)}>`
-  if (type.kind === 'MAP') return `MAP<${writeType(type.key)}, ${writeType(type.value)}>`
-  if (type.kind === 'DECIMAL') return `DECIMAL(${type.precision}, ${type.scale})`
-  if (type.kind !== 'STRUCT') return type.kind === 'NULL' ? 'STRING' : type.kind
-  const writeFields = (inner?: string) =>
-    type.fields.map((field) => `${quoteName(field.name)} ${writeType(field.type, inner)}`)
-  const line = `STRUCT<${writeFields().join(', ')}>`
-  if (indent === undefined || line.length <= MAX_TYPE_CHARACTERS) return line
-  return `STRUCT<\n${indent}  ${writeFields(`${indent}  `).join(`,\n${indent}  `)}\n${indent}>`
+  const statement = writeCreateStatement({ name, kind: 'STREAM', topic }, parts, '  ')
+  return `-- ${[remark, ...(value?.hints ?? [])].join('\n-- ')}\n${statement}`
 }

@@ -3,6 +3,7 @@
  * starts afresh if another server has added to it.
  */
 import pLimit from 'p-limit'
+import { AssertionError } from '../../../base/assert.ts'
 import type { Logger } from '../../../base/logger.ts'
 import type { Runtime } from '../../../base/runtime.ts'
 import { MIB } from '../../../base/units.ts'
@@ -22,6 +23,7 @@ import { ClusterTopics } from './cluster-topics.ts'
 import { CommandLog } from './command-log.ts'
 import { PersistentQueries } from './persistent-queries.ts'
 import { declareLogStream, findLogTopic, ProcessingLog } from './processing-log.ts'
+import { sampleTopic } from './read-topic.ts'
 import { RegistryAccess } from './registry-access.ts'
 import { createSandbox } from './sandbox.ts'
 import type { ServerOptions } from './server-options.ts'
@@ -29,6 +31,9 @@ import type { ServerOptions } from './server-options.ts'
 const DEFAULT_MAX_STATE_BYTES = 512 * MIB
 /** Each has a producer, a consumer and their connections. */
 const MAX_PERSISTENT_QUERIES = 100
+
+/** Statements run one at a time, so a topic that is slow to read must not hold them up for long. */
+const SAMPLE_TIMEOUT_MS = 5_000
 
 /** What the server needs. */
 export interface ServerParts {
@@ -201,6 +206,19 @@ export class KsqlServer {
     this.#appliedCount = (this.#appliedCount ?? 0) + 1
   }
 
+  async #sampleTopic(name: string) {
+    const controller = new AbortController()
+    const cancel = this.parts.runtime.clock.after(SAMPLE_TIMEOUT_MS, () => controller.abort())
+    try {
+      return await sampleTopic(this, name, controller.signal)
+    } catch (error) {
+      if (error instanceof AssertionError) throw error
+      return [] // a stream can be declared on a topic that is missing, or that cannot be read at the moment
+    } finally {
+      cancel()
+    }
+  }
+
   #logWhenFailed(id: string): void {
     const runner = this.queries.runOf(id)?.runner
     if (!runner || this.#watchedRunners.has(runner)) return
@@ -219,6 +237,7 @@ export class KsqlServer {
         (name === this.logTopic
           ? { partitionCount: 1, replicationFactor: await topics.defaultReplicationFactor() }
           : null),
+      sampleTopic: (name) => this.#sampleTopic(name),
       createTopic: (topic) => topics.create(topic),
       configureTopic: (name, configs) => topics.configure(name, configs),
       readRetentionMs: (name) => topics.readRetentionMs(name),

@@ -27,7 +27,12 @@ const send = (topic: string, partition: number, n: number) =>
 beforeAll(async () => {
   const functionFolder = createTemporaryFolder()
   fs.writeFileSync(path.join(functionFolder, 'tax.js'), 'export function (')
-  cluster = await startTestCluster({ brokers: 1, profile: 'fast', ksql: { functionFolder } })
+  cluster = await startTestCluster({
+    brokers: 1,
+    profile: 'fast',
+    schemaRegistry: true,
+    ksql: { functionFolder },
+  })
   client = new KafkaClient({
     bootstrapServers: [cluster.bootstrap],
     clientId: 'test',
@@ -275,6 +280,17 @@ it('warns of results that are older than the retention of their topic', async ()
     CREATE STREAM gone WITH (RETENTION_MS = 3600000) AS SELECT * FROM past;`)
   await send('past', 0, 1_000)
   await expect.poll(() => ksql('DESCRIBE gone EXTENDED;')).toContain('older than the retention.ms of GONE')
+})
+
+it('refuses Avro on a topic with JSON, and gives a statement that reads it', async () => {
+  await client.admin.createTopics([{ name: 'plain', partitionCount: 1, replicationFactor: 1 }])
+  await send('plain', 0, 7)
+  const { message } = JSON.parse(
+    await ksql("CREATE STREAM plain WITH (KAFKA_TOPIC = 'plain', VALUE_FORMAT = 'AVRO');"),
+  )
+  expect(message).toContain('are JSON')
+  await ksql(message.slice(message.indexOf('CREATE ')))
+  expect(await select('SELECT n FROM plain;')).toBe('[7]')
 })
 
 it('logs the bytes of a record that it cannot read', async () => {

@@ -15,6 +15,7 @@ export function createSandbox(real: EngineEnvironment): EngineEnvironment {
   return {
     ...real,
     describeTopic: async (name) => (topics.has(name) ? (topics.get(name) ?? null) : real.describeTopic(name)),
+    sampleTopic: async (name) => (topics.has(name) ? [] : real.sampleTopic(name)),
     createTopic: async ({ name, partitionCount, replicationFactor }) =>
       void topics.set(name, { partitionCount, replicationFactor: replicationFactor ?? 1 }),
     deleteTopic: async (name, deletedSubjects) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { formatType } from '../types/sql-type.ts'
-import { inferPart } from './infer-stream.ts'
+import { inferPart } from './infer-source.ts'
 
 const infer = (...values: unknown[]) =>
   inferPart(
