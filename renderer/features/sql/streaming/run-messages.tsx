@@ -22,7 +22,7 @@ export function RunMessages({ messages, text: script }: StreamingRun) {
   return (
     <div className="run-messages" role="status">
       {messages.map((text, index) => {
-        const query = data?.queries.find(({ id }) => text === `Created query with ID ${id}`)
+        const query = data?.queries.find(({ id }) => text.split('. ')[0] === `Created query with ID ${id}`)
         return (
           <Notice key={`${index} ${text}`} tone={query || /^\w+ created\.?$/.test(text) ? 'good' : 'neutral'}>
             <span className="fill">{text}</span>
