@@ -44,6 +44,8 @@ it.each([
   [`${COUNT} monthly WINDOW TUMBLING (SIZE 1 DAY) GROUP BY k`, 30],
   [`${COUNT} monthly WINDOW TUMBLING (SIZE 10 DAYS, GRACE PERIOD 1 DAY) GROUP BY k EMIT FINAL`, 41],
   [`${COUNT} monthly WINDOW TUMBLING (SIZE 1 DAY, RETENTION 90 DAYS) GROUP BY k`, 90],
+  [`${COUNT} daily WINDOW TUMBLING (SIZE 1 DAY, RETENTION 2 DAYS) GROUP BY k`, 2],
+  [`${COUNT} monthly WINDOW TUMBLING (SIZE 1 DAY, RETENTION 2 DAYS) GROUP BY k`, 30],
   [`${COUNT} dated WINDOW TUMBLING (SIZE 1 DAY, RETENTION 2 DAYS) GROUP BY k`, Infinity],
 ])('keeps the results of %s for %d days', async (sql, days) => {
   await run(`CREATE ${sql}`)

@@ -22,7 +22,9 @@ export async function withResultRetention(
   environment: Retentions,
 ): Promise<NewTopic> {
   if (!followsInput(topic.configs)) return topic
-  let retentionMs = await environment.readDefaultRetentionMs()
+  // The RETENTION of a window takes the place of the broker's default.
+  const windowMs = writers[0]?.plan.outline.query?.window?.retentionMs
+  let retentionMs = windowMs ?? (await environment.readDefaultRetentionMs())
   for (const writer of writers) retentionMs = Math.max(retentionMs, await findNeededMs(writer, environment))
   return { ...topic, configs: { ...topic.configs, ...toConfigs(retentionMs) } }
 }
@@ -43,7 +45,7 @@ function followsInput(declared: NewTopic['configs']): boolean {
 }
 
 async function findNeededMs({ plan, sink }: ResultWriter, environment: Retentions): Promise<number> {
-  const { query, sources } = plan.outline
+  const { sources } = plan.outline
   // A stream only looks up the rows of a table. Each of its results has the time of a stream's record.
   const inputs = sources
     .map(({ source }) => source)
@@ -53,7 +55,7 @@ async function findNeededMs({ plan, sink }: ResultWriter, environment: Retention
     return Number.POSITIVE_INFINITY
   let inputMs = 0
   for (const { topic } of inputs) inputMs = Math.max(inputMs, await environment.readRetentionMs(topic))
-  return Math.max(inputMs + plan.resultDelayMs, query?.window?.retentionMs ?? 0)
+  return inputMs + plan.resultDelayMs
 }
 
 /** Results can be larger than their input, so no limit in bytes is safe. */
