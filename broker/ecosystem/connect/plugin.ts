@@ -188,6 +188,8 @@ export interface Finding {
   readonly setting?: string
   /** True if the original connector on the Java worker does not need this. */
   readonly isBuiltInOnly?: boolean
+  /** True if the server proves that the setting cannot mean what was typed. The app then refuses to save the config. */
+  readonly isMistake?: boolean
   /** The log that the server keeps for this connector. */
   readonly retainedBytes?: number
 }

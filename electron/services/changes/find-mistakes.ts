@@ -3,11 +3,13 @@ import { KafkaError } from '#broker'
 import type { ClusterChange } from '#contract/changes'
 import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
+import { findConnectorMistake } from './connector-mistakes.ts'
 
 const MIN_IN_SYNC = 'min.insync.replicas'
 
 /** Returns the mistake of each change, or null. */
-export async function findMistakes({ client, signal, changes }: ChangeContext): Promise<(string | null)[]> {
+export async function findMistakes(context: ChangeContext): Promise<(string | null)[]> {
+  const { client, signal, changes } = context
   const strictTopics = changes.flatMap((change) =>
     'topic' in change && readMinInSync(change) > 1 ? change.topic : [],
   )
@@ -18,8 +20,16 @@ export async function findMistakes({ client, signal, changes }: ChangeContext): 
           if (error instanceof KafkaError) return null // the description of the change reports the failure
           throw error
         })
-  return changes.map((change) => {
+  const connectorMistakes = await Promise.all(
+    changes.map(async (change) =>
+      change.type === 'saveConnector' && change.leftAs === undefined
+        ? findConnectorMistake(change, context)
+        : null,
+    ),
+  )
+  return changes.map((change, index) => {
     if (change.leftAs !== undefined) return null
+    if (change.type === 'saveConnector') return connectorMistakes[index] ?? null
     if (change.type === 'createAcl') return listAclMistakes(change.acl).join(' ') || null
     if (change.type === 'quota' && change.value !== null && /^user:/i.test(change.entity.user ?? ''))
       return `A quota names a user without “User:”, so this one limits nobody. Write ${change.entity.user?.slice('User:'.length)}.`

@@ -1,6 +1,7 @@
 /** What the database connectors cannot deliver right must fail the task, or give a warning with its name. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { skipUnless } from '../../../testing/requirements.ts'
+import type { Finding } from '../plugin.ts'
 import type { Config } from '../settings.ts'
 import { type ConnectFixture, openConnectFixture, SOON } from '../testing/connect-fixture.ts'
 import { readUntilSilence } from '../testing/read-until-silence.ts'
@@ -81,6 +82,7 @@ for (const { name, skipReason, start } of WORKLOAD_SERVERS)
     })
     afterAll(() => server.stop())
     testAnyServer(name)
+    testIdlePatterns(name)
     testSnapshots()
     testNarrowColumns(name)
     testUniqueKeys(name)
@@ -89,6 +91,59 @@ for (const { name, skipReason, start } of WORKLOAD_SERVERS)
     else testBinaryLog()
     if (name === 'MySQL') testMysql()
   })
+
+function testIdlePatterns(product: string): void {
+  const people = 'CREATE TABLE c (id int PRIMARY KEY, email text, passwd text)'
+  /** In a pattern and in the results, `@` stands for the space. */
+  const inspect = async (setting: string, pattern: string, settings: Config = {}) => {
+    const config = { ...captureConfig(), ...settings, [setting]: pattern.replaceAll('@', space) }
+    const { findings } = (await connect.call('POST /loupe/inspect', { config })).body
+    return findings
+      .filter(({ text }: Finding) => text.includes('hides nothing'))
+      .map(({ isMistake, text }: Finding) => `${isMistake ? 'mistake' : 'warning'}: ${text}`)
+      .join()
+      .replaceAll(space, '@')
+  }
+
+  it('proves that a mask or an exclusion matches no column, and names the nearest one', async () => {
+    await prepare([people, 'CREATE TABLE other (emials text)'])
+    for (const [setting, pattern, expected] of [
+      ['column.mask.with.8.chars', '@.c.emial', /^mistake: .* The nearest column is @.c.email.$/],
+      ['column.truncate.to.2.chars', String.raw`.*\.e_mail`, /^mistake: .* is @.c.email.$/],
+      // Only the server's own tables have such columns.
+      ['column.mask.hash.v2.MD5.with.salt.s', '.*[.](rol)?password', /^mistake: .* is @.c.passwd.$/],
+      ['column.blacklist', 'c.passwd', /^mistake: .* whole name, such as @.c.passwd.$/],
+      ['column.exclude.list', '@.C.EMAIL', /^$/],
+      ['table.exclude.list', 'other', /^mistake: .* whole name, such as @.other.$/],
+      ['table.exclude.list', '.*_old', /^warning: /],
+    ] as const) {
+      const settings = setting.startsWith('table') ? { 'table.include.list': '' } : {}
+      expect(await inspect(setting, pattern, settings)).toMatch(expected)
+    }
+  })
+
+  if (product === 'PostgreSQL') return
+  it('proves nothing about columns that the catalog can hide from the user', async () => {
+    await prepare([people, 'CREATE TABLE c_open (id int)'])
+    const user = `limited@'127.0.0.1'`
+    await run(
+      `CREATE USER ${user} IDENTIFIED BY 'limited-secret'`,
+      `GRANT SELECT (id) ON c TO ${user}`,
+      `GRANT SELECT ON c_open TO ${user}`,
+    )
+    const login = { 'database.user': 'limited', 'database.password': 'limited-secret' }
+    const everywhere = { ...login, 'database.include.list': '', 'table.include.list': '' }
+    const check = (pattern: string, settings: Config) => inspect('column.exclude.list', pattern, settings)
+    for (const pattern of ['@.c.email', '.*[.]email', '@.c_open.email|@.c.email'])
+      expect(await check(pattern, login)).toMatch(/^warning/)
+    expect(await check('@.c_open.email', login)).toMatch(/^mistake/)
+    await run(`GRANT SELECT ON ${space}.* TO ${user}`)
+    expect(await check('.*[.]emial', login)).toMatch(/^mistake/)
+    expect(await check('.*[.]emial', everywhere)).toMatch(/^warning/)
+    await run(`GRANT SELECT ON *.* TO ${user}`)
+    expect(await check('.*[.]emial', everywhere)).toMatch(/^mistake/)
+  })
+}
 
 function testSnapshots(): void {
   it('reads single tables on a signal from a table or a topic, and on request', async () => {

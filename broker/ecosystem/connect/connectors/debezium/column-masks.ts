@@ -1,4 +1,4 @@
-/** Debezium's masks, hashes and truncation of columns, and the settings that should hide something but match nothing. */
+/** Debezium's masks, hashes and truncation of columns. */
 import { createHash, getHashes } from 'node:crypto'
 import { assert } from '../../../../base/assert.ts'
 import type { Schema, Value } from '../../../../serde/model/schema.ts'
@@ -7,9 +7,6 @@ import type { Settings } from '../../settings.ts'
 
 /** These names contain a number or a salt, so no definition can list them. */
 export const MASK_SETTING = /^column\.(mask|truncate)\./
-
-/** Above this, a catalog is not searched for the columns that the settings name. */
-export const MAX_CATALOG_COLUMNS = 200_000
 
 /** The start of the Java serialization of any object. Version 1 of the hash includes it. */
 const STREAM_HEADER = [0xac, 0xed, 0x00, 0x05]
@@ -52,29 +49,6 @@ export function readMaskRules(settings: Settings): MaskRule[] {
       }
     })
     .sort((a, b) => a.rank - b.rank)
-}
-
-/** Returns a warning for each pattern that matches nothing. `readColumns` lists schema, table and column names. */
-export async function findIdlePatterns(
-  settings: Settings,
-  readColumns: () => Promise<readonly (readonly unknown[])[]>,
-): Promise<string[]> {
-  const uses = Object.keys(settings.config)
-    .filter((name) => MASK_SETTING.test(name) || /^(database|schema|table|column)\.exclude\.list$/.test(name))
-    .flatMap((setting) => settings.list(setting).map((source) => ({ setting, source })))
-  const columns = uses.length === 0 ? [] : await readColumns()
-  if (columns.length >= MAX_CATALOG_COLUMNS)
-    return ['The database has too many columns to check that each mask and exclusion matches one.']
-  return uses.flatMap(({ setting, source }) => {
-    const [kind = ''] = setting.split('.')
-    const partCount = kind === 'column' ? 3 : kind === 'table' ? 2 : 1
-    const ids = [...new Set(columns.map((row) => row.slice(0, partCount).join('.')))]
-    const pattern = settings.pattern(setting, source, 'i')
-    if (ids.some((id) => pattern.test(id))) return []
-    const meant = ids.find((id) => id.toLowerCase().endsWith(`.${source.toLowerCase()}`))
-    const hint = meant === undefined ? '' : ` A pattern must match the whole name, such as ${meant}.`
-    return `${source} in ${setting} matches no ${kind}, so it hides nothing.${hint}`
-  })
 }
 
 function readMask(setting: string): Pick<MaskRule, 'create' | 'rank'> {

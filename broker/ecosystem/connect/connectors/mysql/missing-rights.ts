@@ -1,10 +1,11 @@
 /** The catalog hides the tables and columns that the user may not read, so snapshots lack them. The binary log has them all. */
 import { fieldsOf } from '../../../../base/objects.ts'
+import type { Settings } from '../../settings.ts'
 import { createNameFilter } from '../debezium/capture-settings.ts'
 import { toSnapshotAdvice } from '../debezium/snapshot-requests.ts'
 import type { MysqlCapture } from './mysql-capture.ts'
 import { quotePath, type TablePath } from './mysql-catalog.ts'
-import { quoteMysqlName } from './mysql-client.ts'
+import { type MysqlSession, quoteMysqlName } from './mysql-client.ts'
 
 /** Access to a table, or to a column, is denied. */
 const DENIED_ERRORS: readonly unknown[] = [1142, 1143]
@@ -12,6 +13,35 @@ const DENIED_ERRORS: readonly unknown[] = [1142, 1143]
 const UNKNOWN_ERRORS: readonly unknown[] = [1049, 1054, 1146]
 /** A pattern that is the name of one table. */
 const PLAIN_NAME = /^([\w-]+)(?:\\?\.|\[\.\])([\w-]+)$/
+/** The names with which a pattern starts. A dot before a quantifier is a wildcard, and ends no name. */
+const LEADING_NAMES = /^([\w-]+)(?:$|(?:\\?\.|\[\.\])(?![*+?{])(?:([\w-]+)(?:$|(?:\\?\.|\[\.\])(?![*+?{])))?)/
+/** The server checks the rights before it looks for a table, so a missing one shows the rights on its database. */
+const MISSING_NAME = 'loupe_checks_rights'
+
+/**
+ * True if the user may read every captured column that a pattern can match. That holds for all databases, or for the
+ * databases or tables to which the pattern or an include list is limited.
+ */
+export async function seesAllColumns(
+  session: MysqlSession,
+  settings: Settings,
+  pattern: string,
+): Promise<boolean> {
+  const canRead = async (source: string) => {
+    const [, database, table = MISSING_NAME] = (!source.includes('|') && LEADING_NAMES.exec(source)) || []
+    return database !== undefined && !(await isDenied({ session }, [database, table], '*'))
+  }
+  // A pattern without a dot names no database.
+  const ownList = pattern.includes('.') ? [pattern] : []
+  for (const list of [ownList, settings.list('table.include.list'), settings.list('database.include.list')]) {
+    let isReadable = list.length > 0
+    for (const source of list) isReadable &&= await canRead(source)
+    if (isReadable) return true
+  }
+  // MySQL's partial revokes take single databases out of a global grant.
+  const grants = await session.query('SHOW GRANTS')
+  return !grants.some(([text]) => String(text).startsWith('REVOKE')) && canRead(MISSING_NAME)
+}
 
 /** Checks the tables that `table.include.list` names. Those of other patterns show only in the log. */
 export async function warnOfHiddenTables(capture: MysqlCapture): Promise<void> {
@@ -59,7 +89,11 @@ async function checkColumns(capture: MysqlCapture, path: TablePath, selection: s
     )
 }
 
-async function isDenied({ session }: MysqlCapture, path: TablePath, selection: string): Promise<boolean> {
+async function isDenied(
+  { session }: { readonly session: MysqlSession },
+  path: TablePath,
+  selection: string,
+): Promise<boolean> {
   try {
     await session.query(`SELECT ${selection} FROM ${quotePath(path)} LIMIT 0`)
     return false

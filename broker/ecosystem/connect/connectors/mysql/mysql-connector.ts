@@ -5,11 +5,12 @@ import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { Finding, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { captureSettings, checkCaptureSettings, createNameFilter } from '../debezium/capture-settings.ts'
-import { findIdlePatterns, MASK_SETTING, MAX_CATALOG_COLUMNS } from '../debezium/column-masks.ts'
+import { MASK_SETTING } from '../debezium/column-masks.ts'
+import { findIdlePatterns, MAX_CATALOG_COLUMNS } from '../debezium/idle-patterns.ts'
 import { Signals } from '../debezium/signals.ts'
 import { TableSnapshots } from '../debezium/table-snapshots.ts'
 import { type BinlogPosition, readBinlog } from './binlog/binlog-stream.ts'
-import { warnOfHiddenTables } from './missing-rights.ts'
+import { seesAllColumns, warnOfHiddenTables } from './missing-rights.ts'
 import { createMysqlTableFilter, MysqlCapture } from './mysql-capture.ts'
 import { isMariaDbServer, listMysqlTables } from './mysql-catalog.ts'
 import { MysqlChanges } from './mysql-changes.ts'
@@ -117,9 +118,7 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
   inspect: (settings, context) =>
     withSession(settings, context, async (session) => [
       ...(await inspectServer(session)),
-      ...(await findIdleMysqlPatterns(session, settings)).map(
-        (text) => ({ level: 'warning', text }) as const,
-      ),
+      ...(await findIdleMysqlPatterns(session, settings)),
     ]),
   validate: async (settings, context) => {
     checkCaptureSettings(settings)
@@ -140,7 +139,7 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
     const session = await connectToMysql(readAddress(settings), context)
     try {
       const capture = new MysqlCapture(session, { settings, context, connector: product.toLowerCase() })
-      for (const text of await findIdleMysqlPatterns(session, settings)) context.warn(text)
+      for (const { text } of await findIdleMysqlPatterns(session, settings)) context.warn(text)
       if (product === 'MySql' && (await isMariaDbServer(session)))
         context.warn(JAVA_DIFFERENCES.mariaDbServer.text)
       if (context.isPreview) return yield* readSnapshot(capture, null)
@@ -177,13 +176,16 @@ async function listCapturedIds(session: MysqlSession, settings: Settings): Promi
     .map((path) => path.join('.'))
 }
 
-function findIdleMysqlPatterns(session: MysqlSession, settings: Settings): Promise<string[]> {
-  return findIdlePatterns(settings, () =>
-    session.query(
-      `SELECT schema_name, table_name, column_name FROM information_schema.schemata
-        LEFT JOIN information_schema.columns ON table_schema = schema_name LIMIT ${MAX_CATALOG_COLUMNS}`,
-    ),
-  )
+function findIdleMysqlPatterns(session: MysqlSession, settings: Settings): Promise<Finding[]> {
+  return findIdlePatterns(settings, {
+    systemSchemas: ['mysql', 'sys', 'information_schema', 'performance_schema'],
+    readColumns: () =>
+      session.query(
+        `SELECT schema_name, table_name, column_name FROM information_schema.schemata
+          LEFT JOIN information_schema.columns ON table_schema = schema_name LIMIT ${MAX_CATALOG_COLUMNS}`,
+      ),
+    isCompleteFor: (pattern) => seesAllColumns(session, settings, pattern),
+  })
 }
 
 function readAddress(settings: Settings): MysqlAddress {

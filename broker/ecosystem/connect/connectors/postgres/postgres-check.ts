@@ -3,7 +3,7 @@ import { formatNames } from '../../../../base/format-names.ts'
 import { MIB } from '../../../../base/units.ts'
 import type { Finding } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
-import { findIdlePatterns, MAX_CATALOG_COLUMNS } from '../debezium/column-masks.ts'
+import { findIdlePatterns, MAX_CATALOG_COLUMNS } from '../debezium/idle-patterns.ts'
 import { type PostgresSession, quoteIdentifier } from './postgres-client.ts'
 import { listTables, planPublication, selectCaptured } from './postgres-publication.ts'
 
@@ -86,14 +86,16 @@ export async function checkPostgres(session: PostgresSession, settings: Settings
       text: `While they are published, PostgreSQL refuses updates and deletes of tables without a key: ${formatNames(keyless, { maxCount: MAX_NAMED_TABLES })}.`,
       fix: 'Add a primary key or REPLICA IDENTITY FULL, or leave them out with table.exclude.list and publication.autocreate.mode=filtered.',
     })
-  for (const text of await findIdlePostgresPatterns(session, settings))
-    findings.push({ level: 'warning', text })
-  return findings
+  return [...findings, ...(await findIdlePostgresPatterns(session, settings))]
 }
 
-/** Returns a warning for each mask or exclusion that matches nothing. */
-export function findIdlePostgresPatterns(session: PostgresSession, settings: Settings): Promise<string[]> {
-  return findIdlePatterns(settings, () => session.query(ALL_COLUMNS))
+/** Returns a finding for each mask or exclusion that matches nothing. Every user can read the whole catalog. */
+export function findIdlePostgresPatterns(session: PostgresSession, settings: Settings): Promise<Finding[]> {
+  return findIdlePatterns(settings, {
+    systemSchemas: ['pg_catalog', 'information_schema'],
+    readColumns: () => session.query(ALL_COLUMNS),
+    isCompleteFor: async () => true,
+  })
 }
 
 function describeSlot(

@@ -179,7 +179,8 @@ export const postgresConnector: SourcePlugin = {
       const state = fieldsOf(error instanceof Error ? error.cause : null)['code']
       throw new ConfigError(SETTINGS_BY_STATE[String(state)] ?? 'database.hostname', describeError(error))
     })
-    const problem = findings.find(({ level }) => level === 'error')
+    // Java accepts a mask that matches nothing, so only the app refuses such a mistake.
+    const problem = findings.find(({ level, isMistake }) => level === 'error' && !isMistake)
     if (problem !== undefined)
       throw new ConfigError(problem.setting ?? 'database.hostname', `${problem.text} ${problem.fix}`)
   },
@@ -222,7 +223,7 @@ export const postgresConnector: SourcePlugin = {
         catalog: new PostgresCatalog(session, settings, events),
         partition: { server: settings.text('topic.prefix') },
       }
-      for (const text of await findIdlePostgresPatterns(session, settings)) context.warn(text)
+      for (const { text } of await findIdlePostgresPatterns(session, settings)) context.warn(text)
       if (context.isPreview || settings.text('snapshot.mode') === 'initial_only') {
         if (!hasSnapshot(context.storedOffset(capture.partition))) {
           if (!context.isPreview)

@@ -1,0 +1,43 @@
+/** Asks Loupe's worker whether the database proves that a mask or an exclusion of a connector hides nothing. */
+import { z } from 'zod'
+import { AssertionError } from '#broker/base/assert'
+import type { ClusterChange } from '#contract/changes'
+import { ServerFinding } from '#contract/connect'
+import { listChangedSettings } from '#contract/logic/connect/connector-secrets'
+import type { ChangeContext } from '../shared/changes/change-handler.ts'
+
+type SaveConnector = Extract<ClusterChange, { type: 'saveConnector' }>
+
+/** Only a config with one of these is worth a connection to its database. */
+const HIDING_SETTING = /^column\.(mask|truncate)\.|^(column|table)\.(exclude\.list|blacklist)$/
+
+const Inspection = z.object({
+  findings: z.array(ServerFinding.extend({ isMistake: z.boolean().optional() })),
+})
+
+/** Returns null if nothing is proven, or if the connector already has this config. */
+export async function findConnectorMistake(
+  change: SaveConnector,
+  context: ChangeContext,
+): Promise<string | null> {
+  if (!Object.keys(change.config).some((name) => HIDING_SETTING.test(name))) return null
+  try {
+    return (await listMistakes(change, context)).join(' ') || null
+  } catch (error) {
+    context.signal.throwIfAborted()
+    if (error instanceof AssertionError) throw error
+    return null // the description of the change, or the worker's validation, reports the failure
+  }
+}
+
+async function listMistakes(change: SaveConnector, { connect, signal }: ChangeContext): Promise<string[]> {
+  const rest = connect.open(change.connectUrl, signal)
+  if (!(await rest.describeWorker()).isLoupe) return []
+  const current = await rest.readConfig(change.connector)
+  await connect.loadTypes(rest, [current, change.config])
+  const config = connect.unmask({ ...change.config, name: change.connector }, current)
+  if (listChangedSettings(connect.resolve(current ?? {}), connect.resolve(config)).length === 0) return []
+  const body = { config: await connect.prepare(rest, config) }
+  const { findings } = await rest.request(Inspection, { method: 'POST', path: 'loupe/inspect', body })
+  return findings.flatMap(({ isMistake, text, fix }) => (isMistake ? `${text} ${fix}` : []))
+}
