@@ -84,8 +84,9 @@ for (const { name, skipReason, start } of WORKLOAD_SERVERS)
     testAnyServer(name)
     testIdlePatterns(name)
     testSnapshots()
-    testNarrowColumns(name)
+    testNarrowColumns()
     testUniqueKeys(name)
+    testMergedKeys(name)
     testPolledTables(name)
     if (name === 'PostgreSQL') testPostgres()
     else testBinaryLog()
@@ -178,14 +179,14 @@ function testSnapshots(): void {
   })
 }
 
-function testNarrowColumns(product: string): void {
-  it('stores no rounded value unless the sink allows it, and notices keys that the table merges', async () => {
+function testNarrowColumns(): void {
+  it('stores no rounded value unless the sink allows it', async () => {
     await prepare(['CREATE TABLE fees (id varchar(9) PRIMARY KEY, rate decimal(8,2))'])
     const fields = ['id', 'rate'].map((field) => ({ field, type: 'string' }))
     const toRecord = (id: string, rate: string) => ({
       value: JSON.stringify({ schema: { type: 'struct', fields }, payload: { id, rate } }),
     })
-    await connect.produce(space, [toRecord('a', '1.2500'), toRecord('A', '0.004999')])
+    await connect.produce(space, [toRecord('a', '1.2500'), toRecord('b', '0.004999')])
     const config = {
       'connector.class': 'io.confluent.connect.jdbc.JdbcSinkConnector',
       'connection.url': server.jdbcUrl(space),
@@ -199,10 +200,7 @@ function testNarrowColumns(product: string): void {
     await expectFailure('offset 1 of')
     await expectFailure('The column rate of fees')
     await connect.put(space, { ...config, 'loupe.rounding': 'warn' })
-    await expectWarnings(
-      'loses digits after the point',
-      ...(product === 'PostgreSQL' ? [] : ['values of its key id']),
-    )
+    await expectWarnings('loses digits after the point')
   })
 }
 
@@ -231,9 +229,11 @@ function testUniqueKeys(product: string): void {
   })
   it('names a table that lacks the key of an upsert', async () => {
     await sink('id int, email varchar(9)', ['1', 'a'])
-    await (product === 'PostgreSQL' ? expectFailure : expectWarnings)(
-      'users has no primary key or unique index on id',
-    )
+    await expectFailure('users has no primary key or unique index on id')
+    expect(await run('SELECT id FROM users')).toEqual([])
+    await run('CREATE UNIQUE INDEX by_id ON users (id)')
+    await connect.call(`POST /connectors/${space}/tasks/0/restart`)
+    await expect.poll(async () => (await run('SELECT id, email FROM users')).join(), SOON).toBe('1,a')
   })
   it('names a table that lacks the new key of its records', async () => {
     await prepare(['CREATE TABLE users (id int, region int, PRIMARY KEY (id, region))'])
@@ -253,9 +253,107 @@ function testUniqueKeys(product: string): void {
       'insert.mode': 'upsert',
       'pk.mode': 'record_key',
     })
-    await (product === 'PostgreSQL' ? expectFailure : expectWarnings)(
-      'users has no primary key or unique index on id',
+    await expectFailure('users has no primary key or unique index on id')
+  })
+}
+
+function testMergedKeys(product: string): void {
+  const looseText = product === 'PostgreSQL' ? 'varchar(40) COLLATE loose' : 'varchar(40)'
+  const createTable = (...statements: string[]) =>
+    prepare([
+      ...(product === 'PostgreSQL'
+        ? [`CREATE COLLATION loose (provider = icu, locale = 'und-u-ks-level1', deterministic = false)`]
+        : []),
+      `CREATE TABLE users (region int, id ${looseText}, n int, PRIMARY KEY (region, id))`,
+      ...statements,
+    ])
+  const struct = (payload: Record<string, number | string>) => {
+    const fields = Object.keys(payload).map((field) => ({ field, type: field === 'id' ? 'string' : 'int32' }))
+    return JSON.stringify({ schema: { type: 'struct', fields }, payload })
+  }
+  /** A row without `n` is a tombstone. */
+  const sink = async (rows: [region: number, id: string, n?: number][], config: Config = {}) => {
+    await connect.produce(
+      space,
+      rows.map(([region, id, n]) => ({
+        key: struct({ region, id }),
+        value: n === undefined ? null : struct({ n }),
+      })),
     )
+    await connect.put(space, {
+      'connector.class': 'io.confluent.connect.jdbc.JdbcSinkConnector',
+      'connection.url': server.jdbcUrl(space),
+      topics: space,
+      'table.name.format': 'users',
+      'insert.mode': 'upsert',
+      'pk.mode': 'record_key',
+      'delete.enabled': 'true',
+      ...config,
+    })
+  }
+  const readRows = async () => (await run('SELECT region, id, n FROM users ORDER BY n')).join(' ')
+
+  it('fails at a key that the collation merges, and continues after the statement that it names', async () => {
+    await createTable()
+    await sink([
+      [1, 'a', 1],
+      [2, 'A', 2],
+      [1, 'A', 3],
+    ])
+    await expectFailure('offset 2 of')
+    await expectFailure('treats the key region, id of the record as equal to a different key')
+    expect(await readRows()).toBe('')
+    const [statement = ''] = /ALTER TABLE [^;]+/.exec((await connect.task(space)).trace) ?? []
+    await run(statement)
+    await connect.call(`POST /connectors/${space}/tasks/0/restart`)
+    await expect.poll(readRows, SOON).toBe('1,a,1 2,A,2 1,A,3')
+  })
+
+  it.each([
+    ['a delete', undefined, 'upsert'],
+    ['an update', 2, 'update'],
+  ])('lets %s change no row whose key only the collation makes equal', async (_, n, mode) => {
+    await createTable(`INSERT INTO users VALUES (1, 'e', 1)`)
+    await sink([n === undefined ? [1, 'é'] : [1, 'é', n]], { 'insert.mode': mode })
+    await expectFailure('as equal to a different key')
+    expect(await readRows()).toBe('1,e,1')
+  })
+
+  it('accepts such a collation for numbers, UUIDs in either case, and a key that replaces a deleted one', async () => {
+    const uuid = '0B9F6C1E-7A52-4D0C-9E3B-5F1A2C3D4E5F'
+    await createTable(`INSERT INTO users VALUES (1, '${uuid}', 0)`)
+    await sink([
+      [1, uuid.toLowerCase(), 1],
+      [1, '7', 0],
+      [1, '7', 2],
+      [1, 'a', 0],
+      [1, 'a'],
+      [1, 'A', 3],
+    ])
+    await expect.poll(readRows, SOON).toBe(`1,${uuid},1 1,7,2 1,A,3`)
+  })
+
+  if (product !== 'PostgreSQL')
+    it('writes through a view, whose indexes it cannot check', async () => {
+      await createTable('CREATE VIEW people AS SELECT * FROM users')
+      await sink(
+        [
+          [1, 'a', 1],
+          [1, 'a', 2],
+        ],
+        { 'table.name.format': 'people' },
+      )
+      await expect.poll(readRows, SOON).toBe('1,a,2')
+      await expectWarnings('people is a view')
+    })
+
+  it('creates a table that keeps similar keys apart', async () => {
+    await prepare([])
+    await sink(
+      ['e', 'E', 'é', 'e '].map((id, n) => [1, id, n]),
+      { 'auto.create': 'true' },
+    )
+    await expect.poll(readRows, SOON).toBe('1,e,0 1,E,1 1,é,2 1,e ,3')
   })
 }
 

@@ -64,10 +64,14 @@ export interface Database {
   placeholder(position: number, column?: Column): string
   /** Returns the SQL type for a new column. */
   typeName(column: Column, isKey: boolean): string
+  /** Returns the clause of ALTER TABLE that makes a text column compare its values exactly. SQLite has none. */
+  exactComparison?(column: Column): string
   /** Returns an expression for a timestamp that can be compared with another such expression. */
   comparableTime(expression: string): string
   /** Returns the number of rows that the statement has matched. */
   run(sql: string, parameters?: readonly SqlValue[]): Promise<number>
+  /** Reads a small result of texts and numbers. Unlike `read`, it can run inside a transaction. */
+  query(sql: string, parameters: readonly SqlValue[]): Promise<RowBatch['rows']>
   /** Reads a result of any size. Nothing else can run on the connection until it has ended. */
   read(sql: string, parameters: readonly SqlValue[], batchSize: number): AsyncIterable<RowBatch>
   /** Returns the current time of the server, in UTC. */

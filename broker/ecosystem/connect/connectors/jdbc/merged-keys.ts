@@ -1,9 +1,15 @@
-/** Finds keys that differ in Kafka, but are one row in a table, because its collation ignores case, accents or spaces. */
+/**
+ * Finds keys that differ in Kafka, but are one row in a table, because its collation ignores case, accents or spaces.
+ * Such a collation is MySQL's default and harmless for most keys, so the sink checks the keys and not the collation.
+ */
+import { DataError } from '../../../../serde/model/data-error.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
 
-const MAX_QUERY_KEYS = 200
+/** SQLite allows 500 parts in a compound query. */
+const MAX_QUERY_KEYS = 100
+const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i
 
-/** A committed change. The keys come first in `columns` and `values`. */
+/** A change. The keys come first in `columns` and `values`. */
 export interface KeyedRow {
   readonly verb: string
   readonly table: { readonly name: TableName }
@@ -12,54 +18,81 @@ export interface KeyedRow {
   readonly values: readonly SqlValue[]
 }
 
-/** An upsert leaves the key of a row as it is, so a merged key cannot be read back. Returns a warning for each table. */
-export async function findMergedKeys(database: Database, rows: readonly KeyedRow[]): Promise<string[]> {
-  const tables = new Map<string, Map<string, KeyedRow>>()
-  for (const row of rows) {
-    if (
-      row.verb !== 'truncate' &&
-      !row.columns.some((each, index) => index < row.keyCount && each.isComparedLoosely)
-    )
-      continue
-    const name = quoteTable(database, row.table.name)
-    const upserts = tables.get(name) ?? new Map<string, KeyedRow>()
-    const key = JSON.stringify(row.values.slice(0, row.keyCount))
-    tables.set(name, upserts)
-    if (row.verb === 'truncate') upserts.clear()
-    else if (row.verb === 'upsert') upserts.set(key, row)
-    else upserts.delete(key)
+/**
+ * Checks that the key of each change finds no row with a different key. The changes have the same table and columns.
+ * With `areWritten`, they are upserts that have run.
+ * @throws DataError.
+ */
+export async function checkMergedKeys(
+  database: Database,
+  rows: readonly KeyedRow[],
+  { areWritten }: { readonly areWritten: boolean },
+): Promise<void> {
+  const [first] = rows
+  if (first === undefined || first.verb === 'insert') return
+  const keys = first.columns.slice(0, first.keyCount)
+  const looseKeys = keys.filter(({ isComparedLoosely }) => isComparedLoosely)
+  if (looseKeys.length === 0) return
+  const toId = (values: readonly SqlValue[]) =>
+    JSON.stringify(looseKeys.map((key, index) => normalize(values[index] ?? null, key)))
+  for (let start = 0; start < rows.length; start += MAX_QUERY_KEYS) {
+    const batch = rows.slice(start, start + MAX_QUERY_KEYS)
+    const storedRows = await readStoredKeys(database, batch, looseKeys)
+    const storedByIndex = Map.groupBy(storedRows, ([index]) => Number(index))
+    for (const [index, { values }] of batch.entries()) {
+      const id = toId(values.filter((_, position) => keys[position]?.isComparedLoosely))
+      const matches = storedByIndex.get(index) ?? []
+      // In SQLite, only the index can have the collation. A merged key then finds no row.
+      const isMissing =
+        areWritten &&
+        database.dialect === 'sqlite' &&
+        matches.length === 0 &&
+        !values.slice(0, keys.length).includes(null)
+      if (isMissing || matches.some(([, ...stored]) => toId(stored) !== id))
+        throw new DataError(describeMerge(database, first, looseKeys))
+    }
   }
-  const warnings: string[] = []
-  for (const upserts of tables.values()) {
-    const list = [...upserts.values()]
-    while (list.length > 0) warnings.push(...(await checkKeys(database, list.splice(0, MAX_QUERY_KEYS))))
-  }
-  return warnings
 }
 
-async function checkKeys(database: Database, rows: readonly KeyedRow[]): Promise<string[]> {
-  const [first] = rows
-  if (first === undefined) return []
-  const keys = first.columns.slice(0, first.keyCount)
-  const isLoose = (_: unknown, index: number) => keys[index]?.isComparedLoosely === true
-  const names = keys.filter(isLoose).map(({ name }) => name)
+/** Lists the names of the key columns. */
+export function formatKey({ columns, keyCount }: KeyedRow): string {
+  return columns
+    .slice(0, keyCount)
+    .map(({ name }) => name)
+    .join(', ')
+}
+
+/** Each result starts with the index of the change whose key has found it. */
+function readStoredKeys(database: Database, rows: readonly KeyedRow[], looseKeys: readonly Column[]) {
+  const names = looseKeys.map(({ name }) => database.quote(name)).join(', ')
   const parameters: SqlValue[] = []
-  const conditions = rows.map(({ values }) =>
-    keys
+  const queries = rows.map(({ table, columns, keyCount, values }, rowIndex) => {
+    const conditions = columns
+      .slice(0, keyCount)
       .map(
         (key, index) =>
           `${database.quote(key.name)} = ${database.placeholder(parameters.push(values[index] ?? null), key)}`,
       )
-      .join(' AND '),
-  )
-  const sql = `SELECT ${names.map((name) => database.quote(name)).join(', ')} FROM ${quoteTable(database, first.table.name)} WHERE ${conditions.join(' OR ')}`
-  const toId = (values: readonly SqlValue[]) => JSON.stringify(values.map(String))
-  const storedIds = new Set<string>()
-  for await (const batch of database.read(sql, parameters, MAX_QUERY_KEYS + 1))
-    for (const values of batch.rows) storedIds.add(toId(values))
-  return rows.every(({ values }) => storedIds.has(toId(values.filter(isLoose))))
-    ? []
-    : [
-        `The table ${first.table.name.join('.')} takes different values of its key ${names.join(', ')} for equal, so one row has replaced another. Give the key a binary collation without padding.`,
-      ]
+    return `SELECT ${rowIndex}, ${names} FROM ${quoteTable(database, table.name)} WHERE ${conditions.join(' AND ')}`
+  })
+  return database.query(queries.join(' UNION ALL '), parameters)
+}
+
+/** A UUID is the same in either letter case, and CHAR pads or trims its values. */
+function normalize(value: SqlValue, { type }: Column): string {
+  const text = type === 'char' || type === 'bpchar' ? String(value).replace(/(?<! ) +$/, '') : String(value)
+  return UUID.test(text) ? text.toLowerCase() : text
+}
+
+function describeMerge(database: Database, row: KeyedRow, looseKeys: readonly Column[]): string {
+  const clauses = looseKeys.flatMap((key) => database.exactComparison?.(key) ?? [])
+  const advice =
+    clauses.length === 0
+      ? 'Create the table and its indexes without COLLATE, and restart the task.'
+      : `Run this statement, and restart the task: ALTER TABLE ${quoteTable(database, row.table.name)} ${clauses.join(', ')};`
+  const reminder =
+    database.dialect === 'mysql' && looseKeys.some(({ isCustomized }) => isCustomized)
+      ? ' Add the default, the comment and the other attributes of each column, because MODIFY removes them.'
+      : ''
+  return `The table ${row.table.name.join('.')} treats the key ${formatKey(row)} of the record as equal to a different key, because it ignores letter case, accents or trailing spaces. The record was not applied, because it would change the row of that key. ${advice}${reminder}`
 }

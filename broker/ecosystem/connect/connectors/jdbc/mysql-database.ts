@@ -68,8 +68,11 @@ export async function openMysqlDatabase(address: MysqlAddress, context: SessionC
       if (kind === 'string') return `${TYPE_NAMES.string} CHARACTER SET utf8mb4`
       return isKey && kind === 'bytes' ? 'VARBINARY(1024)' : TYPE_NAMES[kind]
     },
+    exactComparison: ({ name, declaredType, isRequired }) =>
+      `MODIFY ${quoteMysqlName(name)} ${declaredType} CHARACTER SET utf8mb4 COLLATE ${String(keyCollation)}${isRequired ? ' NOT NULL' : ''}`,
     comparableTime: (expression) => expression,
     run: (sql, parameters) => session.run(sql, parameters),
+    query: async (sql, parameters) => (await session.query(sql, parameters)).map((row) => row.map(toValue)),
     async *read(sql, parameters, batchSize) {
       for await (const { fields, rows } of session.read(sql, parameters, batchSize))
         yield { columns: fields.map(toColumn), rows: rows.map((row) => row.map(toValue)) }
@@ -146,7 +149,7 @@ function toTableColumn(field: FieldPacket, row: readonly MysqlValue[]): Column {
     declaredType,
     isInvisible: extra.includes('INVISIBLE'),
     fractionDigits: column.kind.startsWith('time') ? field.decimals : undefined,
-    isComparedLoosely: /char|text/.test(declaredType) && !/(nopad|0900)_bin$/.test(collation),
+    isComparedLoosely: /^\w*(char|text)\b/.test(declaredType) && !/(nopad|0900)_bin$/.test(collation),
     isCustomized: row[5] !== null || extra !== '' || comment !== '' || /unsigned|year/.test(declaredType),
     generation: /(VIRTUAL|STORED) GENERATED/.test(extra) ? 'computed' : undefined,
   }

@@ -73,8 +73,11 @@ export async function openPostgresDatabase(
     quote: quoteIdentifier,
     placeholder: (position) => `$${position}`,
     typeName: ({ kind }) => TYPE_NAMES[kind],
+    exactComparison: ({ name, type, declaredType }) =>
+      `ALTER COLUMN ${quoteIdentifier(name)} TYPE ${type === 'citext' ? 'text' : declaredType} COLLATE "default"`,
     comparableTime: (expression) => expression,
     run: async (sql, parameters) => (await query(sql, parameters)).rowCount ?? 0,
+    query: async (sql, parameters) => (await query(sql, parameters)).rows,
     async *read(sql, parameters, batchSize) {
       await query('BEGIN READ ONLY')
       try {
@@ -119,15 +122,17 @@ export async function openPostgresDatabase(
         declaredType,
         typeClass,
         isExact,
-      ] of rows)
+      ] of rows) {
+        const column = await readColumn(String(name), Number(oid), Number(modifier))
         columns.push({
-          ...(await readColumn(String(name), Number(oid), Number(modifier))),
+          ...column,
           isRequired: isRequired === 't',
           declaredType: String(declaredType),
           isCustomized: typeClass !== 'b' || Boolean(generated),
-          isComparedLoosely: isExact === 'false' || declaredType === 'citext',
+          isComparedLoosely: isExact === 'false' || column.type === 'citext',
           generation: generated ? 'computed' : identity === 'a' ? 'identity' : undefined,
         })
+      }
       return columns
     },
     readTableState: async (table) => {

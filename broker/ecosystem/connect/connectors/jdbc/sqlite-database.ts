@@ -69,6 +69,14 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
       `strftime('%Y-%m-%d %H:%M:%f', iif(typeof(${time}) = 'integer', datetime(${time} / 1000.0, 'unixepoch', 'subsec'), ${time}))`,
     run: async (sql, parameters = []) =>
       Number(attempt(() => connection.prepare(sql).run(...parameters)).changes),
+    query: async (sql, parameters) => {
+      const statement = attempt(() => connection.prepare(sql))
+      statement.setReadBigInts(true)
+      statement.setReturnArrays(true)
+      return attempt(() => statement.all(...parameters)).map((row) =>
+        Object.values(row).map((item) => toValue(item, undefined)),
+      )
+    },
     async *read(sql, parameters, batchSize) {
       const statement = attempt(() => connection.prepare(sql))
       statement.setReadBigInts(true)

@@ -8,10 +8,10 @@ import { describeCause, RetriableError } from '../../errors.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'
 import { findLoss, isOutOfRange, roundForColumn, toWidening } from './column-fit.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
-import { findMergedKeys, type KeyedRow } from './merged-keys.ts'
+import { checkMergedKeys, formatKey, type KeyedRow } from './merged-keys.ts'
 import { type Cell, type RowChange, type SinkOptions, toRowChange } from './sink-rows.ts'
 import { toColumn, toSqlValue } from './sql-values.ts'
-import { checkUniqueKeys, explainUpsertError, formatKey, toMysqlUpsert } from './upsert-keys.ts'
+import { checkUniqueKeys, explainUpsertError, toMysqlUpsert } from './upsert-keys.ts'
 
 /** SQLite allows 32,766 parameters in a statement, the others twice as many. */
 const MAX_PARAMETERS = 30_000
@@ -84,17 +84,14 @@ export class TableWriter {
         this.#context.reject(record, error)
       }
     }
-    const rejectedRows = new Set<Row>()
     try {
       await this.#inTransaction(async () => {
         for (const group of groupRows(rows)) await this.#run(group)
       })
     } catch (error) {
       if (!(error instanceof DataError)) throw error
-      await this.#inTransaction(() => this.#writeSingly(rows, rejectedRows))
+      await this.#inTransaction(() => this.#writeSingly(rows))
     }
-    const writtenRows = rows.filter((row) => !rejectedRows.has(row) && row.unavailableColumns.length === 0)
-    for (const text of await findMergedKeys(this.#database, writtenRows)) this.#context.warn(text)
   }
 
   /** A tombstone does not name its table. It needs none if the delete event before it has done its work. */
@@ -162,7 +159,7 @@ export class TableWriter {
       )
   }
 
-  async #writeSingly(rows: readonly Row[], rejectedRows: Set<Row>): Promise<void> {
+  async #writeSingly(rows: readonly Row[]): Promise<void> {
     for (const row of rows) {
       await this.#database.run('SAVEPOINT one_row')
       try {
@@ -170,7 +167,6 @@ export class TableWriter {
       } catch (error) {
         if (!(error instanceof DataError)) throw error
         await this.#database.run('ROLLBACK TO SAVEPOINT one_row')
-        rejectedRows.add(row)
         // PostgreSQL does not name the column.
         const column = row.misfits.find(({ loss }) => loss === null)?.column
         const text =
@@ -245,7 +241,7 @@ export class TableWriter {
     const name = database.dialect === 'sqlite' ? [text] : text.split('.')
     const describe = async () => ({ name, columns: await database.describeTable(name) })
     const define = (cell: Cell, isKey = false) =>
-      `${database.quote(this.#toName(cell.name))} ${database.typeName(toColumn(cell.name, cell.schema), isKey)}${isKey ? ' NOT NULL' : ''}`
+      `${database.quote(this.#toName(cell.name))} ${database.typeName(toColumn(cell.name, cell.schema), isKey)}`
     let table = await describe()
     if (table.columns.length === 0) {
       if (!createsTables)
@@ -255,7 +251,7 @@ export class TableWriter {
       if (change.action !== 'write') return null
       const keyNames = change.keys.map((key) => database.quote(this.#toName(key.name)))
       const parts = [
-        ...change.keys.map((key) => define(key, true)),
+        ...change.keys.map((key) => `${define(key, true)} NOT NULL`),
         ...change.cells.map((cell) => define(cell)),
         ...(keyNames.length === 0 ? [] : [`PRIMARY KEY (${keyNames.join(', ')})`]),
       ]
@@ -268,7 +264,8 @@ export class TableWriter {
         throw new DataError(
           `The table ${text} has no column ${cell.name}. Add it, or set ${this.#evolutionSetting('auto.evolve')}.`,
         )
-      await this.#alter(`ALTER TABLE ${quoteTable(database, name)} ADD COLUMN ${define(cell)}`, table)
+      const definition = define(cell, change.keys.includes(cell))
+      await this.#alter(`ALTER TABLE ${quoteTable(database, name)} ADD COLUMN ${definition}`, table)
       table = await describe()
     }
     for (const { cell, column } of (addsColumns && this.#toRow(change, table)?.misfits) || []) {
@@ -309,6 +306,7 @@ export class TableWriter {
       this.#database
         .run(...toStatement(this.#database, statement, rows))
         .catch((error: unknown) => Promise.reject(explainUpsertError(error, statement)))
+    await checkMergedKeys(this.#database, rows, { areWritten: false })
     if (unavailableColumns.length > 0 && verb !== 'update') {
       // An upsert without the value would break a NOT NULL, even if the row exists.
       if (verb === 'upsert' && (await run({ ...first, verb: 'update' })) > 0) return
@@ -321,6 +319,8 @@ export class TableWriter {
       if (isSkipped) return
     }
     const changedCount = await run(first)
+    // The new keys of one statement can also be equal to each other.
+    if (verb === 'upsert') await checkMergedKeys(this.#database, rows, { areWritten: true })
     if (verb === 'update' && changedCount === 0)
       this.#context.warn(
         `A record for ${table.name.join('.')} was not applied, because the table has no row with its key. With insert.mode=upsert, the sink adds such rows.`,

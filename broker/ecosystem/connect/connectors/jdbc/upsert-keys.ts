@@ -2,7 +2,7 @@
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { describeCause } from '../../errors.ts'
 import { type Database, quoteTable } from './database.ts'
-import type { KeyedRow } from './merged-keys.ts'
+import { formatKey, type KeyedRow } from './merged-keys.ts'
 
 /** The largest unsigned integer. MySQL fails a statement that adds 1 to it, and quotes the expression. */
 const OVERFLOW = '18446744073709551615'
@@ -30,36 +30,35 @@ export function explainUpsertError(error: unknown, row: KeyedRow): unknown {
       `The row has the same value in a unique key of ${table} as a row with another ${key}. It was not written, because it would replace that row.`,
     )
   return /ON CONFLICT (specification|clause does not match)/.test(text)
-    ? new ConnectError(
-        `The table ${table} has no primary key or unique index on ${key}. If the key of its source has changed, give ${table} the same key, and restart the task.`,
-        { cause: error },
-      )
+    ? new ConnectError(describeMissingKey(row), { cause: error })
     : error
 }
 
-/** Returns a warning if MySQL can never find the row of an upsert. The other databases refuse such a statement. */
+/**
+ * Fails if MySQL can never find the row of an upsert, and so would add a second one. The other databases refuse such a
+ * statement. Returns a warning for a view, whose indexes MySQL does not list.
+ * @throws ConnectError.
+ */
 export async function checkUniqueKeys(database: Database, row: KeyedRow): Promise<string[]> {
   if (database.dialect !== 'mysql') return []
-  const keyNames = new Set(row.columns.slice(0, row.keyCount).map(({ name }) => name))
+  const { name } = row.table
+  const keyNames = new Set(row.columns.slice(0, row.keyCount).map((column) => column.name))
   const isWithinKey = new Map<string, boolean>()
-  const sql = `SHOW INDEX FROM ${quoteTable(database, row.table.name)} WHERE Non_unique = 0`
-  for await (const { rows } of database.read(sql, [], MAX_INDEX_ROWS))
-    for (const [, , index, , column] of rows)
-      isWithinKey.set(String(index), isWithinKey.get(String(index)) !== false && keyNames.has(String(column)))
-  return [...isWithinKey.values()].includes(true)
-    ? []
-    : [
-        `The table ${row.table.name.join('.')} has no primary key or unique index on ${formatKey(row)}, so an upsert can add a second row for a key.`,
-      ]
+  const sql = `SHOW INDEX FROM ${quoteTable(database, name)} WHERE Non_unique = 0`
+  for (const [, , index, , column] of await database.query(sql, []))
+    isWithinKey.set(String(index), isWithinKey.get(String(index)) !== false && keyNames.has(String(column)))
+  if ([...isWithinKey.values()].includes(true)) return []
+  const views = await database.query(
+    `SELECT 1 FROM information_schema.tables
+      WHERE table_schema = COALESCE(?, DATABASE()) AND table_name = ? AND table_type = 'VIEW'`,
+    [name.at(-2) ?? null, name.at(-1) ?? null],
+  )
+  if (views.length === 0) throw new ConnectError(describeMissingKey(row))
+  return [
+    `${name.join('.')} is a view, so the sink cannot check that its table has a unique index on ${formatKey(row)}. Without that index, an upsert adds a second row for a key.`,
+  ]
 }
 
-/** MySQL allows 64 indexes of 16 columns. */
-const MAX_INDEX_ROWS = 1_024
-
-/** Lists the names of the key columns. */
-export function formatKey({ columns, keyCount }: KeyedRow): string {
-  return columns
-    .slice(0, keyCount)
-    .map(({ name }) => name)
-    .join(', ')
+function describeMissingKey(row: KeyedRow): string {
+  return `The table ${row.table.name.join('.')} has no primary key or unique index on ${formatKey(row)}, so an upsert cannot find its row. Delete any rows that repeat a key, add such an index, and restart the task. If the key of the source has changed, also drop the former key.`
 }
