@@ -13,6 +13,7 @@ import { KIB, MIB } from '../base/units.ts'
 import { fetchHandler } from '../handlers/01-fetch.ts'
 import { FetchSessionCache } from '../handlers/fetch/sessions.ts'
 import type { BrokerServices } from '../handlers/services.ts'
+import { ClusterImage } from '../metadata/cluster-image.ts'
 import { Listener } from '../net/listener.ts'
 import { Partition } from '../replication/partition.ts'
 import { Purgatory } from '../replication/purgatory.ts'
@@ -101,6 +102,7 @@ async function startFetchOnlyBroker(partitions: readonly Partition[], pool: Buff
         }),
     },
     configs: { broker: { fetchMaxBytes: 55 * MIB } },
+    image: new ClusterImage(),
     quotas: { isActive: false },
     runtime: { clock: systemClock },
     fetchSessions: new FetchSessionCache({ clock: systemClock, random: new SeededRandom(1) }, 10),
