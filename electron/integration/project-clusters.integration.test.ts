@@ -217,8 +217,11 @@ it(
       if (app.child.kill('SIGINT')) await app.result
     })
     await expect.poll(() => app.output.stdout, POLL).toContain('ready at')
-    const { client, close } = await openBackend(loupe.dataDirectory, 'read')
-    onTestFinished(async () => void (await close()))
+    const backend = await openBackend(loupe.dataDirectory, 'read')
+    const { client } = backend
+    onTestFinished(async () => {
+      await backend.close()
+    })
     await expect
       .poll(async () => (await client.localCluster.status({})).portClash, POLL)
       .toMatchObject({ owners: [{ name: 'shop' }] })

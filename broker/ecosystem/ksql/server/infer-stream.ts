@@ -1,7 +1,7 @@
 /** Writes the CREATE statement for a topic, from its newest records or its schemas. */
 import { inferSource, writeCreateStatement } from '../engine/infer-source.ts'
 import type { KsqlServer } from './ksql-server.ts'
-import { sampleTopic } from './read-topic.ts'
+import { sampleTopic } from './sample-topic.ts'
 
 /** Returns the statement, for a name that is free. @throws KsqlError */
 export async function inferStream(server: KsqlServer, topic: string, signal: AbortSignal): Promise<string> {
