@@ -140,6 +140,55 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
     await expectSameRows()
   })
 
+  const eventSinkOf = (table: string, name: string) => ({
+    name,
+    'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector',
+    topics: `shop.public.${table}`,
+    'connection.url': sinkConfig()['connection.url'],
+    'connection.username': 'postgres',
+    'connection.password': sinkConfig()['connection.password'],
+    'table.name.format': name,
+    'schema.evolution': 'basic',
+  })
+  const readIds = (table: string) =>
+    postgres.query(`SELECT id FROM ${table} ORDER BY 1`, 'copy').catch(String)
+  const describeTask = async (connector: string) =>
+    (await app.services.connect.describe({ ...local, connector }, context)).tasks[0]
+  const waitForFailure = (connector: string, text: string) =>
+    expect.poll(async () => (await describeTask(connector))?.failure?.cause, POLL).toContain(text)
+
+  it('applies a truncate, and fails a sink that flattens it or shares its table', async () => {
+    await create(eventSinkOf('offer', 'events'))
+    await create({ ...eventSinkOf('offer', 'merged'), topics: 'shop.public.offer,shop.public.guest' })
+    await expect.poll(() => readIds('events'), POLL).toEqual([['2'], ['4'], ['9']])
+    await postgres.query('TRUNCATE offer; INSERT INTO offer VALUES (20, 1)')
+    await expect.poll(() => readIds('events'), POLL).toEqual([['20']])
+    await waitForFailure('merged', 'the rows of other topics')
+    await waitForFailure('sink', 'a flattened record cannot express')
+  })
+
+  it('fails a flattened capture at a truncate, and continues as its error says', async () => {
+    await postgres.query('CREATE TABLE cart (id int PRIMARY KEY); INSERT INTO cart VALUES (1)')
+    const { transforms, 'transforms.flat.type': type } = sinkConfig()
+    const config = { ...captureOf('cart'), transforms, 'transforms.flat.type': type }
+    await create(config)
+    await create(eventSinkOf('cart', 'carts'))
+    await expect.poll(() => readIds('carts'), POLL).toEqual([['1']])
+    await postgres.query('TRUNCATE cart; INSERT INTO cart VALUES (2)')
+    await waitForFailure('cart', 'loupe.truncates=warn')
+    await create({ ...config, 'loupe.truncates': 'warn' })
+    await expect.poll(() => readIds('carts'), POLL).toContainEqual(['2'])
+  })
+
+  it('fails a sink at a truncate in a topic with several partitions', async () => {
+    await postgres.query('CREATE TABLE wide (id int PRIMARY KEY); INSERT INTO wide VALUES (1)')
+    await create({ ...captureOf('wide'), 'topic.creation.default.partitions': '2' })
+    await create(eventSinkOf('wide', 'wides'))
+    await expect.poll(() => readIds('wides'), POLL).toEqual([['1']])
+    await postgres.query('TRUNCATE wide')
+    await waitForFailure('wides', 'several partitions')
+  })
+
   it('keeps the publication of a slot that a connector from the REST API has left', async () => {
     await postgres.query('CREATE PUBLICATION dbz_publication FOR TABLE guest')
     await postgres.query("SELECT pg_create_logical_replication_slot('old', 'pgoutput')")

@@ -99,6 +99,8 @@ export type ValueChange = { readonly field: string } & (
   | { readonly cause: 'loss'; readonly effect: string; readonly advice: string }
   /** The step has kept the value, and Java's would change it. `text` says how. */
   | { readonly cause: 'java'; readonly text: string }
+  /** The step drops a truncate event. */
+  | { readonly cause: 'truncate' }
 )
 
 /** Counts a changed value, and warns of it. */

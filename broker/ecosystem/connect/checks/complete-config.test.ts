@@ -17,6 +17,7 @@ const CAPTURE = {
   'connector.class': 'io.debezium.connector.postgresql.PostgresConnector',
   'plugin.name': 'pgoutput',
   'topic.prefix': 'shop',
+  'skipped.operations': 'none',
 }
 const FILTERED = { ...CAPTURE, 'table.include.list': 'public.orders' }
 const SINK = {
@@ -77,6 +78,8 @@ describe('a sink', () => {
       'insert.mode': 'upsert',
       'primary.key.mode': 'record_key',
       'delete.enabled': 'true',
+      'truncate.enabled': 'true',
+      'loupe.truncates': 'fail',
     })
     expect(add({ ...SINK, 'connector.class': 'ElasticsearchSink' }, beside(CAPTURE))).toEqual({
       'behavior.on.null.values': 'delete',
@@ -96,6 +99,49 @@ describe('a sink', () => {
     [{ 'delete.enabled': 'false' }, { 'insert.mode': 'upsert', 'pk.mode': 'record_key' }],
   ])('adds only what fits %o', (given, added) => {
     expect(add({ ...SINK, ...given }, beside(CAPTURE))).toEqual(added)
+  })
+})
+
+describe('a truncate', () => {
+  const { 'skipped.operations': _, ...capture } = CAPTURE
+  const sink = { ...SINK, 'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector' }
+  const ROUTER = { transforms: 'r', 'transforms.r.type': 'RegexRouter' }
+  const FAILS = { 'loupe.truncates': 'fail' }
+  const APPLIES = { ...FAILS, 'truncate.enabled': 'true' }
+  const pick = (...input: Parameters<typeof add>) =>
+    Object.fromEntries(Object.entries(add(...input)).filter(([name]) => /truncate|skipped/.test(name)))
+
+  it.each([
+    [{}, { 'skipped.operations': 'none' }],
+    [{ 'connector.class': 'MariaDbConnector' }, { 'skipped.operations': 'none' }],
+    [{ 'skipped.operations': 't' }, {}],
+    [UNWRAP, FAILS],
+    [ROUTER, FAILS],
+    [{ transforms: 'o', 'transforms.o.type': 'io.debezium.transforms.outbox.EventRouter' }, {}],
+  ])('in a capture with %o gives %o', (given, added) => {
+    expect(pick({ ...capture, ...given })).toEqual(added)
+  })
+
+  it.each([
+    [{ topics: 'a.x,b.x' }, APPLIES],
+    [{ ...ROUTER, 'table.name.format': 'all' }, APPLIES],
+    [{ topics: 'a.x,a.y', 'table.name.format': '${source.table}' }, APPLIES],
+    [{ topics: 'a.x,b.x', 'table.name.format': '${source.table}' }, FAILS],
+    [{ topics: 'a.x,b.x', 'collection.name.format': 'all' }, FAILS],
+    [{ ...ROUTER, topics: '', 'topics.regex': 'shop.*' }, FAILS],
+    [UNWRAP, FAILS],
+    [{ 'insert.mode': 'insert' }, {}],
+  ])('in a sink with %o gives %o', (given, added) => {
+    expect(pick({ ...sink, ...given })).toEqual(added)
+  })
+
+  it('does not empty the table of another sink', () => {
+    const config = { ...sink, 'table.name.format': 'all' }
+    expect(pick(config, beside({ ...config, name: 'other', topics: 'b' }))).toEqual(FAILS)
+  })
+
+  it('gives a Java worker no setting of Loupe', () => {
+    expect(pick(sink, JAVA)).toEqual({ 'truncate.enabled': 'true' })
   })
 })
 

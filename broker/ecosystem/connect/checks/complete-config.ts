@@ -3,6 +3,7 @@
  * means the same on a Java worker. A setting that the config has is never changed. Connect's own routes do not use this.
  */
 import { createHash } from 'node:crypto'
+import { canShareTable, routesTopics, TRUNCATES_SETTING } from '../connectors/debezium/truncates.ts'
 import { type Config, splitList } from '../settings.ts'
 import { toView } from './check-config.ts'
 import type { ConfigView } from './config-view.ts'
@@ -52,11 +53,18 @@ export function completeConfig(config: Config, facts: CompletionFacts): Addition
   const current = facts.connectors.find((each) => each.config['name'] === config['name'])?.config
   const isWanted = ([name, value]: [string, string]) =>
     !Object.hasOwn(config, name) && (current === undefined || current[name] === value)
+  const byKey = current !== undefined || readsChanges(view, facts) ? writeByKey(view) : {}
+  const truncates = planTruncates(view, facts, Object.keys(byKey).length > 0)
   const additions: Addition[] = [
     { settings: keepNulls(view, facts, config), reason: 'NULL stays NULL, even in a column with a default.' },
     {
-      settings: current !== undefined || readsChanges(view, facts) ? writeByKey(view) : {},
+      settings: byKey,
       reason: 'The records are changes of rows, so the sink updates and deletes by key.',
+    },
+    { settings: truncates.settings, reason: 'A truncate of a captured table also empties its copy.' },
+    {
+      settings: truncates.canFail && runsInLoupe(view, facts) ? { [TRUNCATES_SETTING.name]: 'fail' } : {},
+      reason: 'If a truncate cannot be applied correctly, the task fails instead of leaving a wrong copy.',
     },
     { settings: keepDeletes(view, facts), reason: 'A delete becomes a tombstone, as it must on Java too.' },
     {
@@ -114,6 +122,34 @@ function keepDeletes(view: ConfigView, facts: CompletionFacts): Config {
     ({ shortName, own }) => UNWRAP.test(shortName) && !own['delete.handling.mode'] && !own['drop.tombstones'],
   )
   return Object.fromEntries(steps.map(({ prefix }) => [prefix + DELETE_MODE, 'delete-to-tombstone']))
+}
+
+/**
+ * A truncate is passed on or applied only if it concerns all rows of its topic or table. `canFail` is true if the task can
+ * meet a truncate that it must not apply.
+ */
+function planTruncates(
+  { config, connector, steps }: ConfigView,
+  { connectors }: CompletionFacts,
+  writesByKey: boolean,
+): { settings: Config; canFail: boolean } {
+  const flattens = steps.some(({ shortName }) => UNWRAP.test(shortName))
+  if (CAPTURE.test(connector.shortName) && !steps.some(({ shortName }) => shortName === 'EventRouter')) {
+    const isExpressible = !flattens && !routesTopics(config)
+    return { settings: isExpressible ? { 'skipped.operations': 'none' } : {}, canFail: !isExpressible }
+  }
+  if (flattens || !isDebeziumSink(config) || !writesByKey)
+    return { settings: {}, canFail: writesByKey && flattens }
+  const toTarget = (sink: Config) =>
+    `${sink['connection.url']} ${sink['collection.name.format'] ?? sink['table.name.format'] ?? '${topic}'}`
+  const hasSameTable = (other: Config) =>
+    other['name'] !== config['name'] &&
+    toTarget(other) === toTarget(config) &&
+    canShareTable({ ...config, topics: `${config['topics']},${other['topics']}` })
+  const isShared =
+    canShareTable(config) ||
+    (!toTarget(config).includes('${topic}') && connectors.some(({ config: other }) => hasSameTable(other)))
+  return { settings: isShared ? {} : { 'truncate.enabled': 'true' }, canFail: true }
 }
 
 function runsInLoupe({ config, connector }: ConfigView, { workerConverters }: CompletionFacts): boolean {

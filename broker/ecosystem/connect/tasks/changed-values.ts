@@ -49,6 +49,10 @@ export class ChangedValues {
       return this.#warn(
         `${toSubject(step)} has kept the ${change.field} in ${topic} as it is. ${change.text}`,
       )
+    if (change.cause === 'truncate')
+      return this.#warn(
+        `${toSubject(step)} has dropped a truncate in ${topic}, so a copy of the table keeps its old rows.`,
+      )
     this.#onChange()
     if (change.cause === 'loss')
       return this.#warn(`${describe(step, topic, [change.field])}: ${change.effect}. ${change.advice}`)

@@ -6,6 +6,7 @@ import type { BatchRecord } from '../../../client/index.ts'
 import { ConnectError, DataError } from '../../../serde/model/data-error.ts'
 import { type Data, NULL_DATA } from '../../../serde/model/schema.ts'
 import { commonSettingsFor } from '../common-settings.ts'
+import { TRUNCATE_REPAIR, TRUNCATES_SETTING } from '../connectors/debezium/truncates.ts'
 import { ConfigError, describeCause } from '../errors.ts'
 import { findPlugin } from '../find-plugin.ts'
 import type {
@@ -122,7 +123,13 @@ export class Pipeline {
     this.changedValues = changedValues
     const watch = (step: ChangingStep, settings: Settings): NoteChange => {
       changedValues.addStep(step, settings)
-      return (change) => changedValues.note(step, this.#topic, change)
+      return (change) => {
+        if (change.cause === 'truncate' && this.settings.text(TRUNCATES_SETTING.name) === 'fail')
+          throw new DataError(
+            `The table of ${this.#topic} was truncated, which a flattened record cannot express. ${TRUNCATE_REPAIR} Debezium’s JDBC sink applies truncates if no connector flattens the events.`,
+          )
+        changedValues.note(step, this.#topic, change)
+      }
     }
     this.connector = findConnector(plugins, config)
     this.settings = new Settings([...commonSettingsFor(this.connector), ...this.connector.config], config)

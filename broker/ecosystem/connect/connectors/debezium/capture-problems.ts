@@ -6,6 +6,7 @@ import { describeCause } from '../../errors.ts'
 import type { SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { warnOnce } from '../warn-once.ts'
+import { TRUNCATE_REPAIR, TRUNCATES_SETTING } from './truncates.ts'
 
 const FAILURE_MODE = 'event.processing.failure.handling.mode'
 
@@ -28,6 +29,17 @@ export class CaptureProblems {
         `${text} Reset the offsets for a new snapshot, or skip such changes with ${FAILURE_MODE}=warn.`,
       )
     this.warn(text)
+  }
+
+  /** Reports a truncate that gives no event. @throws ConnectError if the settings ask for that. */
+  reportSkippedTruncate(tableId: string): void {
+    if (this.#settings.text(TRUNCATES_SETTING.name) === 'fail')
+      throw new ConnectError(
+        `${tableId} was truncated, which this connector’s records cannot express, so a copy would keep the old rows. ${TRUNCATE_REPAIR} To ignore truncates, set skipped.operations=t.`,
+      )
+    this.warn(
+      `${tableId} was truncated, which gives no event. Set skipped.operations to none for one, or to t to accept this.`,
+    )
   }
 
   /** Reports that the log lacks the stored offset. @throws ConnectError unless a snapshot follows. */

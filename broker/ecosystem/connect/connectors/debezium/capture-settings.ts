@@ -1,8 +1,10 @@
 /** The settings that Debezium's connectors for relational databases share. */
+
 import { ConfigError } from '../../errors.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { QUERY_TIMEOUT_MS } from '../watch-answer.ts'
 import { readMaskRules } from './column-masks.ts'
+import { TRUNCATES_SETTING } from './truncates.ts'
 
 const inGroup = (group: string, definitions: readonly SettingDefinition[]) =>
   definitions.map((definition) => ({ group, ...definition }))
@@ -162,6 +164,7 @@ export function captureSettings(defaultPort: number, lockingModes: readonly stri
         choices: ['c', 'u', 'd', 't', 'none'],
         doc: 'The operations that give no event: c for insert, u for update, d for delete, t for truncate.',
       },
+      TRUNCATES_SETTING,
       {
         name: 'provide.transaction.metadata',
         type: 'BOOLEAN',

@@ -331,9 +331,7 @@ export class ChangeEvents {
     const { op, before, after } = change
     if (table.hasSignals && op === 'c' && after !== null) this.onSignal?.(after)
     if (op === 't' && this.#settings.config['skipped.operations'] === undefined)
-      this.problems.warn(
-        `${table.id} was truncated, which gives no event. Set skipped.operations to none for one, or to t to accept this.`,
-      )
+      this.problems.reportSkippedTruncate(table.id)
     const key = readKey(table, after ?? before)
     const oldKey = op === 'u' && before !== null ? readKey(table, before) : key
     const hasSameKey =

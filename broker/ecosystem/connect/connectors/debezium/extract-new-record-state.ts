@@ -83,6 +83,7 @@ export const extractNewRecordState: TransformPlugin = {
       if (record.value.value === null) return keepsTombstones ? record : null
       const envelope = asEnvelope(record.value)
       if (envelope === null) return record
+      if (envelope.get('op') === 't') noteChange?.({ field: '', cause: 'truncate' })
       const isDelete = envelope.get('op') === 'd'
       const row = envelope.get(isDelete ? 'before' : 'after')
       if (!(row instanceof Struct) || (isDelete && deletes === 'drop')) return null // a truncate has no row

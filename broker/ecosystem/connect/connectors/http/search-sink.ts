@@ -1,4 +1,5 @@
 /** Writes records to Elasticsearch or OpenSearch, as documents. */
+
 import { MIB } from '../../../../base/units.ts'
 import type { ServiceClient } from '../../../../http/service-client.ts'
 import { isTemporaryStatus } from '../../../../http/service-error.ts'
@@ -11,6 +12,7 @@ import type { PluginContext, SinkContext, SinkPlugin, SinkRecord } from '../../p
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { openHttpService, toEndpoint } from '../../system/http-service.ts'
 import { readPairs } from '../../transforms/transform-parts.ts'
+import { TRUNCATES_SETTING } from '../debezium/truncates.ts'
 import { warnOnce } from '../warn-once.ts'
 
 const MAX_REQUEST_CHARACTERS = 5 * MIB
@@ -35,6 +37,7 @@ const SETTINGS: readonly SettingDefinition[] = [
     choices: ['insert', 'upsert'],
     doc: 'insert replaces a document, and upsert merges its fields.',
   },
+  TRUNCATES_SETTING,
   {
     name: 'behavior.on.null.values',
     default: 'fail',

@@ -6,6 +6,7 @@ import { UTC } from '../../../../serde/values/time-zone.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
+import { canShareTable, TRUNCATE_REPAIR, TRUNCATES_SETTING } from '../debezium/truncates.ts'
 import { warnOnce } from '../warn-once.ts'
 import { readTimeZone } from './jdbc-url.ts'
 import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
@@ -52,6 +53,7 @@ function rowSettings(keyPrefix: string): SettingDefinition[] {
       doc: 'The name of the table. A dot separates its schema.',
     },
     { name: 'batch.size', type: 'INT', default: '3000', min: 0, doc: 'The most records in one transaction.' },
+    TRUNCATES_SETTING,
     {
       name: 'loupe.rounding',
       default: 'fail',
@@ -159,8 +161,11 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
     list.some((entry) => entry === name || entry === `${topic}:${name}`)
   const evolves = settings.text('schema.evolution') === 'basic'
   const hasTablesOfEvents = format.includes('${source.')
+  const refusesWrongTruncates = settings.text(TRUNCATES_SETTING.name) === 'fail'
   return {
     hasTablesOfEvents,
+    refusesWrongTruncates,
+    canShareTable: canShareTable(settings.config),
     mode,
     keyMode,
     keyFields: settings.list(`${keyPrefix}.fields`),
@@ -178,10 +183,14 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
     },
     zone: readTimeZone(settings) ?? UTC,
     onIgnored: (action, topic) => {
-      if (settings.config[`${action}.enabled`] === undefined)
-        warn?.(
-          `A ${action} in ${topic} was not applied. Set ${action}.enabled to true, or to false to accept this.`,
+      if (settings.config[`${action}.enabled`] !== undefined) return
+      if (action === 'truncate' && refusesWrongTruncates)
+        throw new DataError(
+          `The table of ${topic} was truncated, but its copy can contain the rows of other topics. ${TRUNCATE_REPAIR} If each topic has its own copy, also set truncate.enabled=true, which empties the copy for you.`,
         )
+      warn?.(
+        `A ${action} in ${topic} was not applied. Set ${action}.enabled to true, or to false to accept this.`,
+      )
     },
     deletesRows,
     truncatesTables: isDebezium && settings.flag('truncate.enabled'),

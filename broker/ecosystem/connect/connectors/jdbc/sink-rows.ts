@@ -28,10 +28,14 @@ export interface SinkOptions {
   /** True if the name of a table comes from the event. */
   readonly hasTablesOfEvents: boolean
   readonly zone: TimeZone
-  /** Receives each delete or truncate that the settings leave out. */
+  /** Receives each delete or truncate that the settings leave out. @throws DataError if they forbid that. */
   readonly onIgnored: (action: 'delete' | 'truncate', topic: string) => void
   readonly deletesRows: boolean
   readonly truncatesTables: boolean
+  /** True to fail instead of applying a truncate that can remove the wrong rows. */
+  readonly refusesWrongTruncates: boolean
+  /** True if one table can receive several topics. */
+  readonly canShareTable: boolean
   readonly createsTables: boolean
   /** Also allows wider columns. */
   readonly addsColumns: boolean

@@ -6,6 +6,7 @@ import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'
+import { TRUNCATE_REPAIR, TRUNCATES_SETTING } from '../debezium/truncates.ts'
 import { findLoss, isOutOfRange, roundForColumn, toWidening } from './column-fit.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
 import { checkMergedKeys, formatKey, type KeyedRow } from './merged-keys.ts'
@@ -151,9 +152,20 @@ export class TableWriter {
     this.#checkedKeys.set(row.table, key)
   }
 
+  /** A truncate has no key, so it is in only one partition. @throws DataError. */
   async #checkTruncate({ record: { origin }, table }: Row): Promise<void> {
     const { topics } = await this.#context.kafka.own.metadata({ topics: [origin.topic] })
-    if ((topics.get(origin.topic)?.partitions.length ?? 0) > 1)
+    const hasSeveralPartitions = (topics.get(origin.topic)?.partitions.length ?? 0) > 1
+    const { refusesWrongTruncates, canShareTable } = this.#options
+    if (refusesWrongTruncates && canShareTable)
+      throw new DataError(
+        `The table of ${origin.topic} was truncated, but ${table.name.join('.')} can contain the rows of other topics. To keep them, set truncate.enabled=false. To empty the table, set ${TRUNCATES_SETTING.name}=warn.`,
+      )
+    if (refusesWrongTruncates && hasSeveralPartitions)
+      throw new DataError(
+        `The table of ${origin.topic} was truncated, but the topic has several partitions, so the sink cannot tell which rows are older than the truncate. ${TRUNCATE_REPAIR}`,
+      )
+    if (hasSeveralPartitions)
       this.#context.warn(
         `The table ${table.name.join('.')} was emptied, but ${origin.topic} has several partitions, so the truncate can have removed later rows, or missed earlier ones.`,
       )
