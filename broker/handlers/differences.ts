@@ -73,7 +73,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 1,
-    text: 'An unknown isolation level gets INVALID_REQUEST, also for a partition that does not exist. Kafka reports the missing partition.',
+    text: 'An unknown isolation level is rejected with INVALID_REQUEST, even if the partition does not exist. Kafka reports the missing partition.',
     matchers: [
       {
         api: /^Fetch$/,
@@ -94,7 +94,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 8,
-    text: 'A topic without partitions is never in the response, nor in those of TxnOffsetCommit and OffsetDelete. Kafka lists it if it is unknown or forbidden.',
+    text: 'The response omits a topic for which the request names no partitions, as do the responses of TxnOffsetCommit and OffsetDelete. Kafka lists such a topic if it is unknown or forbidden.',
     matchers: [
       {
         api: /OffsetCommit$|^OffsetDelete$/,
@@ -106,7 +106,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 10,
-    text: 'Clusters created before Loupe 0.1.0 differ from Kafka in how they map some group ids and transactional ids to coordinator partitions. These are the ids with a negative hash code, about half of all ids. This affects only tools that calculate the partition themselves. Clients use FindCoordinator and are not affected.',
+    text: 'In a data directory from before Loupe 0.1.0, an id with a negative hash code maps to a different coordinator partition than in Kafka. This affects only tools that calculate the partition themselves.',
   },
   {
     apiKey: 17,
@@ -114,7 +114,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 20,
-    text: 'A topic that the request names twice, and also once by id, is refused and stays. Kafka refuses the name, but deletes the topic by its id.',
+    text: 'A topic that the request names twice, and also once by id, is refused, and is not deleted. Kafka refuses the name, but deletes the topic by its id.',
   },
   {
     apiKey: 23,
@@ -134,7 +134,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 30,
-    text: 'Host ranges also work at `metadata.version` 4.2-IV1, which a cluster from an older Loupe has; so do cordoned log directories. With a `--kafka-version` before 4.4, a range is refused; those releases store it and ignore it. An IPv6 range cannot have a zone, such as `%1`.',
+    text: 'Host ranges and cordoned log directories work even at `metadata.version` 4.2-IV1. With a `--kafka-version` before 4.4, a range is refused; those releases store it and ignore it. An IPv6 range cannot have a zone, such as `%1`.',
   },
   {
     apiKey: 32,
@@ -162,7 +162,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 44,
-    text: 'An empty resource name is refused before the configs are checked. Kafka first refuses APPEND or SUBTRACT for a config that is no list.',
+    text: 'An empty resource name is refused before the configs are checked. Kafka first refuses APPEND or SUBTRACT for a config that is not a list.',
     matchers: [
       {
         api: /^IncrementalAlterConfigs$/,
@@ -284,14 +284,14 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 88,
-    text: 'If a member reports other tasks than it was assigned, the response repeats its assignment, because such a report follows a lost response. Kafka sends tasks only when they change.',
+    text: 'If a member reports tasks that differ from its assignment, the response repeats its assignment, because such a report follows a lost response. Kafka sends tasks only when they change.',
     matchers: [
       { api: /^StreamsGroupHeartbeat$/, request: /"activeTasks":\[/, path: /^\w+Tasks$/, kafka: /^null$/ },
     ],
   },
   {
     apiKey: 88,
-    text: 'A request to stop the application also counts in the heartbeat that creates the group. Kafka forgets it.',
+    text: 'The coordinator honours a request to stop the application even in the heartbeat that creates the group. Kafka ignores that request.',
   },
   {
     apiKey: 89,
@@ -327,7 +327,7 @@ export const DIFFERENCES: readonly Difference[] = [
   { apiKey: 94, text: 'Controllers do not register, so the answer is always CONTROLLER_ID_NOT_REGISTERED.' },
   {
     apiKey: null,
-    text: 'A share group archives a record only after its dead letter is written, so an acknowledgement fails while the dead letter topic is unavailable. Kafka archives the record anyway. Dead letters also work at `share.version` 1, which a cluster from an older Loupe has.',
+    text: 'A share group archives a record only after its dead letter is written, so an acknowledgement fails while the dead letter topic is unavailable. Kafka archives the record anyway. Dead letters work even at `share.version` 1.',
   },
   {
     apiKey: null,
@@ -343,6 +343,6 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: null,
-    text: 'Time in which a node did not run, such as with a closed lid or in a debugger, does not count towards its timeouts. No broker, member or transaction expires because of it. Kafka counts this time.',
+    text: 'Time during which a node is suspended, for example while the computer sleeps, does not count towards the timeouts of brokers, members and transactions. Kafka counts this time.',
   },
 ]

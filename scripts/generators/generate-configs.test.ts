@@ -6,13 +6,23 @@ import { topicConfigs } from '../../broker/config/topic-configs.ts'
 import { generateConfigReference } from './generate-configs.ts'
 
 describe('the config reference', () => {
-  it('has a row of seven cells for every config', () => {
-    const rows = generateConfigReference()
-      .split('\n')
-      .filter((line) => line.startsWith('| `'))
-    expect(rows.length).toBe(
-      topicConfigs.size + groupConfigs.size + clientMetricsConfigs.size + brokerConfigs.size,
-    )
-    for (const line of rows) expect(line.split(/(?<!\\)\|/).length, line).toBe(9)
+  const page = generateConfigReference()
+
+  it('names every config', () => {
+    const names = [topicConfigs, groupConfigs, clientMetricsConfigs, brokerConfigs].flatMap((catalogue) => [
+      ...catalogue.keys(),
+    ])
+    expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
+  })
+
+  it('describes a config only if it differs from that of Kafka', () => {
+    expect(page).toContain('| `confluent.value.schema.validation` | `false` |')
+    expect(page).toContain('| `remote.log.storage.system.enable` | `true` |')
+    expect(page).not.toContain('| `retention.ms` |')
+  })
+
+  it('lists the configs without effect separately', () => {
+    expect(page).toMatch(/^\*\*Accepted, but without effect:.*`num\.io\.threads`/m)
+    expect(page).not.toMatch(/^\*\*Supported.*`num\.io\.threads`/m)
   })
 })

@@ -2,13 +2,13 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Difference } from '../../broker/handlers/differences.ts'
 import type { HandlerTable } from '../../broker/handlers/handler.ts'
+import { errors } from '../../broker/wire/schema/errors.ts'
 import type { ApiSchema } from '../../broker/wire/schema/schema-dsl.ts'
 import type { GeneratorOutput } from './generate-files.ts'
 import { loadApiSchemas } from './generate-protocol.ts'
-import { renderApi } from './generate-protocol-docs.ts'
 
 /**
- * Generates `docs/reference/protocol.md`: the supported APIs with their versions, and every deliberate difference
+ * Generates `docs/reference/protocol.md`: the supported APIs with their versions, the error codes, and every deliberate difference
  * from Apache Kafka. The handler tables import the generated codecs, so this generator runs last and imports the tables
  * dynamically.
  */
@@ -48,24 +48,32 @@ export function renderProtocolPage(protocol: ProtocolInfo): string {
     '<!-- Generated from broker/wire/schema and broker/handlers by scripts/generators/generate-protocol-reference.ts; do not edit. -->',
     '# Protocol',
     '',
-    'The APIs that brokers and controllers of the local cluster support. ApiVersions responses list the same APIs.',
+    'The brokers and controllers of the built-in cluster support the following APIs, and list them in their ApiVersions responses.',
+    '[Kafka’s protocol guide](https://kafka.apache.org/protocol) describes the requests, their versions and the error codes.',
     '',
-    '| key | name | broker | controller | flexible | sent by | purpose |',
-    '|--:|---|---|---|---|---|---|',
+    '| Key | API | Broker | Controller |',
+    '|--:|---|---|---|',
     ...supportedApis.map(
-      (schema) =>
-        `| ${schema.key} | [${schema.name}](#${schema.name.toLowerCase()}) | ${formatVersionRange(brokerHandlerTable, schema.key)} | ${formatVersionRange(controllerHandlerTable, schema.key)} | ${schema.flexible} | ${schema.internal === true ? 'nodes' : 'clients'} | ${schema.doc} |`,
+      ({ key, name }) =>
+        `| ${key} | ${name} | ${formatVersionRange(brokerHandlerTable, key)} | ${formatVersionRange(controllerHandlerTable, key)} |`,
     ),
+    '',
+    'Produce versions 0 to 2 are advertised, but return UNSUPPORTED_VERSION, because the broker does not support their record formats.',
     '',
     '## What differs from Apache Kafka',
     '',
-    'All deliberate differences. Any other difference is a bug.',
+    'This list contains all deliberate differences. Any other difference is a bug.',
     '',
     ...differences.map(({ apiKey, text }) => {
       const name = apiKey === null ? undefined : apiNamesByKey.get(apiKey)
       return name === undefined ? `- ${text}` : `- **${name}.** ${text}`
     }),
-    ...schemas.flatMap(renderApi),
+    '',
+    '## Errors',
+    '',
+    `The error codes are those of Kafka: ${Object.entries(errors)
+      .map(([name, { code }]) => `${name} (${code})`)
+      .join(', ')}.`,
     '',
   ].join('\n')
 }

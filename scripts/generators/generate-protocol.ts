@@ -5,7 +5,6 @@ import { assert } from '../../broker/base/assert.ts'
 import type { ApiSchema, MessageSchema } from '../../broker/wire/schema/schema-dsl.ts'
 import type { GeneratedFile, GeneratorOutput } from './generate-files.ts'
 import { renderCodecs } from './generate-protocol-codec.ts'
-import { renderErrorsPage } from './generate-protocol-docs.ts'
 import { buildMessageModel, type MessageModel } from './generate-protocol-model.ts'
 import { renderInterfaces } from './generate-protocol-types.ts'
 
@@ -34,7 +33,6 @@ export async function generateProtocol(root: string): Promise<GeneratorOutput> {
     ...apis.map(renderApiFile),
     ...messages.map(renderMessageFile),
     { path: `${GENERATED_FOLDER}/table.ts`, text: renderTable(apis) },
-    { path: 'docs/reference/errors.md', text: renderErrorsPage() },
   ]
   assert(new Set(files.map((file) => file.path)).size === files.length, 'generated paths must be unique')
   return { files, ownedFolders: [GENERATED_FOLDER] }

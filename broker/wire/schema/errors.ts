@@ -1,6 +1,6 @@
 /**
- * The error codes of the protocol, with their meaning and whether a client can retry. `docs/reference/errors.md` is
- * generated from this table.
+ * The error codes of the protocol, with their meaning and whether a client can retry. `docs/reference/protocol.md`
+ * lists their names.
  */
 
 /** One row of the error table. */
