@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { markAsEarlierResult, NOT_RUN, type ProgramResultRow, parsePage, renderPage } from './interop-page.ts'
+import {
+  markAsEarlierResult,
+  NOT_RUN,
+  type ProgramResultRow,
+  parsePage,
+  renderPage,
+  renderSummary,
+} from './interop-page.ts'
 
 const row: ProgramResultRow = {
   name: 'kafka-topics',
@@ -17,6 +24,13 @@ describe('the compatibility page', () => {
       row,
       { ...row, name: 'new', runs: { 1: NOT_RUN, 3: NOT_RUN } },
     ])
+  })
+
+  it('has a summary in which programs with the same version and results share a row', () => {
+    const rows = [row, { ...row, name: 'kafka-acls' }, { ...row, name: 'Sarama', version: '1.62.0' }]
+    expect(renderSummary(rows)).toContain(
+      '| kafka-topics; kafka-acls | 4.3.2 | passed | failed |\n| Sarama | 1.62.0 | passed | failed |',
+    )
   })
 
   it('is parsed as an empty list of rows if its text is empty', () => {

@@ -1,6 +1,7 @@
 /**
  * `npm run interop -- [--only go,java] [--brokers 1] [PART-OF-A-NAME…]`: runs third-party Kafka clients and tools
- * against the built-in cluster, and writes `docs/reference/compatibility.md`. Exits with 1 when a program fails.
+ * against the built-in cluster, and writes `docs/internals/interop-results.md` and its summary,
+ * `docs/reference/compatibility.md`. Exits with 1 when a program fails.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -27,6 +28,7 @@ import {
   parsePage,
   type RunResult,
   renderPage,
+  renderSummary,
 } from './interop-page.ts'
 import { root } from './steps.ts'
 
@@ -34,7 +36,8 @@ import { root } from './steps.ts'
 const PREPARE_TIMEOUT_MS = 15 * 60_000
 
 const USAGE_EXIT_CODE = 2
-const PAGE_FILE = path.join(root, 'docs/reference/compatibility.md')
+const PAGE_FILE = path.join(root, 'docs/internals/interop-results.md')
+const SUMMARY_FILE = path.join(root, 'docs/reference/compatibility.md')
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -167,6 +170,7 @@ function saveResult(
       : row
   })
   fs.writeFileSync(PAGE_FILE, renderPage(rows))
+  fs.writeFileSync(SUMMARY_FILE, renderSummary(rows))
 }
 
 function selectBrokerCounts(): readonly BrokerCount[] {
