@@ -54,5 +54,5 @@ it('finds each page, action, workload and guide of the features by its name and 
     'create topic': 'New topic',
   }
   expect(Object.keys(firstRows).map((word) => find(word)[0])).toEqual(Object.values(firstRows))
-  expect(find('docs')).toContain('See what needs attention')
+  expect(find('docs')).toContain('Check the health of a cluster, and get alerts')
 })

@@ -44,6 +44,7 @@ export const PAGE_GUIDES: Readonly<Record<string, string>> = {
   brokers: 'guides.brokers',
   'brokers/balancer': 'guides.balancer',
   metrics: 'guides.metrics',
+  'metrics/alerts': 'guides.health',
   configuration: 'guides.config-as-code',
   'configuration/compare': 'guides.compare',
   copy: 'guides.copy',
