@@ -1,6 +1,9 @@
 /**
  * Compares the `loupe` command, without the app, with an empty Node and with kcat: the time from the start
  * of a process to its end. `LOUPE_BENCH_RECORDS` sets the number of records.
+ *
+ * The tools do different work. `produce` has at most 2 MiB in flight, so that no line overtakes a rejected line. A raw
+ * `consume` checks each value for a schema and for binary data, and merges the partitions by time.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'

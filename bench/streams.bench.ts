@@ -2,6 +2,10 @@
  * Compares streaming SQL on the streams library with Java's Kafka Streams, in the same run and on the same broker. Reads
  * `/proc`, so it needs Linux. LOUPE_STREAMS_EVENTS sets the number of events, and LOUPE_STREAMS_QUERIES selects queries
  * and leaves out the latency.
+ *
+ * The queries have the shape of Nexmark, Java has 2 GiB of heap, and both sides must give the same result. The join reads only
+ * 4 of every 50 events, so it has its own topics. Its last records wait for `maxIdleMs`, which Kafka Streams does not do by
+ * default, so a small input favours Java.
  */
 
 import fs from 'node:fs'
