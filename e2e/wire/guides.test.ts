@@ -1,5 +1,5 @@
 /**
- * Runs the example of each guide that has one. The `text` block after it is what its last command prints, with … for any
+ * Runs the examples of the guides. The `text` block after each example is what its last command prints, with … for any
  * text.
  */
 import { spawnSync } from 'node:child_process'
@@ -18,9 +18,14 @@ const OPTIONS = {
 
 const EXAMPLES = fs.globSync(path.join(repositoryRoot, 'docs/guides/*.md')).flatMap((file) => {
   const text = fs.readFileSync(file, 'utf8')
-  const [, commands, output] =
-    /^### Example\n\n[^`]*(?:`[^`]+`[^`]*)*?```sh\n([^`]*)\n```\n\n```text\n([^]*?)\n```/m.exec(text) ?? []
-  return commands && output ? [{ name: path.basename(file), commands: commands.split('\n'), output }] : []
+  const examples = text.matchAll(
+    /^### Example\n\n[^`]*(?:`[^`]+`[^`]*)*?```sh\n([^`]*)\n```\n\n```text\n([^]*?)\n```/gm,
+  )
+  return [...examples].map(([, commands = '', output = '']) => ({
+    name: path.basename(file),
+    commands: commands.split('\n'),
+    output,
+  }))
 })
 
 /** Starts Loupe for a user, and returns a function that checks an example. */

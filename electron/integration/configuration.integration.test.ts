@@ -149,7 +149,7 @@ it('updates the ACLs of a role, and loses none that moves to a user or another r
         acls: names.map((name) => ({ resource: { type: 'topic', name }, operations: ['Read'] })),
       },
     })
-  await apply(readExample('guides/roles.md', 'Role') + user())
+  await apply(readExample('guides/acls.md', 'Role') + user())
   expect(await listAcls()).toHaveLength(5)
   await expectStableExport(shop, 'kind: Role')
   const text = role('consumer', 'a') + role('other', 'orders.*') + user('payments')

@@ -40,7 +40,6 @@ export const PAGE_GUIDES: Readonly<Record<string, string>> = {
   newMirror: 'guides.mirror-in-the-app',
   access: 'guides.my-access',
   acls: 'guides.acls',
-  'acls/roles': 'guides.roles',
   brokers: 'guides.brokers',
   'brokers/balancer': 'guides.balancer',
   metrics: 'guides.metrics',
