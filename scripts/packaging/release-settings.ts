@@ -1,4 +1,4 @@
-/** Reads the signing credentials and the update feed from the environment. `docs/reference/app.md` lists the variables. */
+/** Reads the signing credentials and the update feed from the environment. `docs/internals/packaging.md` lists the variables. */
 import fs from 'node:fs'
 import path from 'node:path'
 import type { ForgePackagerOptions } from '@electron-forge/shared-types'
