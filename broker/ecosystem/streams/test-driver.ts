@@ -1,5 +1,5 @@
 import type { StoreReader } from './dsl/processor-types.ts'
-import type { Header, RecordErrorHandler, TraceHook } from './records.ts'
+import type { DropHook, Header, RecordErrorHandler, TraceHook } from './records.ts'
 import { prepareSerdes } from './runner/read-batch.ts'
 import { openSerdes } from './runner/start-checks.ts'
 import type { Deserializer, Serializer } from './serdes/serde.ts'
@@ -56,6 +56,7 @@ export interface TestOutput<K, V> {
 /** The options of a `TestDriver`. */
 export interface TestDriverOptions {
   readonly onRecordError?: RecordErrorHandler
+  readonly onDrop?: DropHook
   readonly trace?: TraceHook
   /** The start of the driver's wall clock. Default: 0. */
   readonly wallClockMs?: number
@@ -98,7 +99,7 @@ export class TestDriver {
       calls: this.#calls,
       isCacheEnabled: false,
       trace: options.trace,
-      onDrop: undefined,
+      onDrop: options.onDrop,
       onRecordError: options.onRecordError,
       monotonicMs: () => 0,
       nowMs: () => this.#wallClockMs,

@@ -1,7 +1,7 @@
 /** The rules for CREATE with a name that is in use. */
 import type { CreateAsSelect, CreateSource } from '../language/ast.ts'
 import { quoteName } from '../language/suggest-name.ts'
-import { columnsOf, type DataSource } from '../plan/data-source.ts'
+import { columnsOf, type DataSource, readsChangeEvents } from '../plan/data-source.ts'
 import { formatColumns } from '../plan/plan-persistent-query.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { isSameType } from '../types/sql-type.ts'
@@ -44,6 +44,7 @@ export function checkReplacement(existing: DataSource, next: DataSource): void {
     topic: ({ topic }) => topic,
     'key format': ({ key }) => encodingOf(key),
     'value format': ({ value }) => encodingOf(value),
+    'property CAPTURED': readsChangeEvents,
     window: ({ window }) => window,
     'timestamp column': ({ timestamp }) => timestamp,
     key: (source) => formatColumns(columnsOf(source, 'key')),

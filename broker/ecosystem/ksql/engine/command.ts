@@ -4,7 +4,7 @@ import type { Properties } from '../plan/plan-context.ts'
 import type { SqlType } from '../types/sql-type.ts'
 
 /** The highest version of a command that this code reads. */
-export const COMMAND_VERSION = 2
+export const COMMAND_VERSION = 3
 
 /** A persistent query. It is planned again from its SQL after each restart. */
 export interface QueryDefinition {
@@ -39,8 +39,14 @@ export interface Command {
   readonly changes: readonly CatalogChange[]
 }
 
-/** Only the changes of REPROCESS need version 2. An older Loupe can read a catalog without them. */
+/** A command has the lowest version that can express it, so that an older Loupe can read a catalog without newer features. */
 export function toCommand(sql: string, changes: readonly CatalogChange[]): Command {
-  const isReprocess = changes.some(({ type }) => type === 'resetQuery' || type === 'restartQuery')
-  return { version: isReprocess ? 2 : 1, sql, changes }
+  return { version: Math.max(1, ...changes.map(versionOf)), sql, changes }
+}
+
+function versionOf(change: CatalogChange): number {
+  if (change.type === 'resetQuery' || change.type === 'restartQuery') return 2
+  if (change.type !== 'putSource') return 1
+  const { capture, key, value } = change.source
+  return capture !== undefined || [key.format, value.format].includes('CONNECT_JSON') ? 3 : 1
 }

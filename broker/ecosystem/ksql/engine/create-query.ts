@@ -5,12 +5,14 @@ import type { CreateAsSelect, InsertSelect, Query } from '../language/ast.ts'
 import { parseStatement } from '../language/parse-statement.ts'
 import { quoteName } from '../language/suggest-name.ts'
 import {
+  captureOf,
   columnsOf,
   type DataSource,
   formatSpecOf,
   type Part,
   type SourceFormat,
 } from '../plan/data-source.ts'
+import { describeGracePeriod, showGracePeriod } from '../plan/grace-period.ts'
 import { joinDelayMsOf } from '../plan/join-delay.ts'
 import type { PlanContext } from '../plan/plan-context.ts'
 import {
@@ -25,6 +27,7 @@ import { REPARTITION_SETTING } from '../plan/plan-source.ts'
 import { fetchSchemaById } from '../plan/row-serdes.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { isSameType } from '../types/sql-type.ts'
+import { refuseCapturedTarget } from './captured-source.ts'
 import type { PersistentQuery } from './catalog.ts'
 import { checkReplacement, skipExisting } from './check-existing.ts'
 import type { QueryDefinition } from './command.ts'
@@ -68,7 +71,7 @@ export async function createAsSelect(
   statement: CreateAsSelect,
   context: StatementContext,
 ): Promise<QueryEffect> {
-  const { catalog, environment, properties, sql } = context
+  const { catalog, environment, properties } = context
   const {
     sourceKind: kind,
     name: { text: name },
@@ -85,6 +88,8 @@ export async function createAsSelect(
       statement.name.span,
     )
   const [{ source: from }] = body.analyzed.names.sources
+  const capture = captureOf(body.analyzed.names.sources)
+  const sql = showGracePeriod(context.sql, body.analyzed)
   const columns = sinkColumnsOf(body)
   const prefix = properties['ksql.output.topic.name.prefix']
   const draft = {
@@ -102,6 +107,7 @@ export async function createAsSelect(
     ...((existing === undefined || existing.joinDelayMs !== undefined) && {
       joinDelayMs: joinDelayMsOf(body.analyzed),
     }),
+    capture: capture && { ...capture, isUnordered: capture.isUnordered || clause.timestamp() !== null },
     sql,
   }
   const fromTopic = await environment.describeTopic(from.topic)
@@ -134,7 +140,7 @@ export async function createAsSelect(
     },
   }
   return {
-    message: `Created query with ID ${id}`,
+    message: `Created query with ID ${id}${describeGracePeriod(body.analyzed)}`,
     changes: [
       { type: 'putSource', source: sink },
       { type: 'putQuery', query },
@@ -155,6 +161,7 @@ export async function insertSelect(statement: InsertSelect, context: StatementCo
   const refuse = (problem: string) =>
     new KsqlError(`${quoteName(sink.name)} ${problem}`, statement.target.span)
   if (sink.kind === 'TABLE') throw refuse('is a table, and INSERT INTO … SELECT can fill only a stream.')
+  refuseCapturedTarget(sink)
   if (sink.isReadOnly) throw refuse('was created as a SOURCE STREAM, so it is read-only.')
   if (sink.columns.some(({ role }) => role === 'headers'))
     throw refuse('has header columns, which a query cannot write.')

@@ -16,8 +16,10 @@ import { fetchSchemaById } from '../plan/row-serdes.ts'
 import { compileTimestampColumn } from '../plan/timestamp-column.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { arrayOf, BYTES, formatType, isSameType, STRING, structOf } from '../types/sql-type.ts'
+import { resolveCapturedSource, wantsTableColumns } from './captured-source.ts'
 import { checkReplacement, skipExisting } from './check-existing.ts'
 import type { CatalogChange } from './command.ts'
+import { describeCapture } from './describe-capture.ts'
 import { FORMATS_BY_SCHEMA } from './infer-source.ts'
 import { adviseStatement, findFormatMismatch } from './source-advice.ts'
 import { checkFormats, completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
@@ -26,6 +28,8 @@ import type { StatementContext, StatementEffect } from './statement-effect.ts'
 import { describeCachedTopic } from './table-history.ts'
 import { SOURCE_PROPERTIES, WithClause } from './with-clause.ts'
 
+/** Enough records to tell whether a topic is captured. */
+const RECOGNITION_RECORDS = 16
 const ALL_HEADERS = arrayOf(
   structOf([
     { name: 'KEY', type: STRING },
@@ -54,32 +58,44 @@ export async function createSource(
       "The statement needs its topic, such as WITH (KAFKA_TOPIC = 'orders').",
       statement.name.span,
     )
-  const formatOf = (part: Part) => {
-    const format = defaultFormatOf(part, properties)
-    return readFormat(clause, part, { fallback: format && { format }, sourceName: name })
-  }
-  const declared = {
+  const timestamp = clause.timestamp()
+  const named = {
     name,
     kind,
     topic,
-    key: formatOf('key'),
-    value: formatOf('value'),
     window: clause.window(),
-    timestamp: clause.timestamp(),
+    timestamp,
     columns: resolveColumns(statement.columns, kind, context),
     isReadOnly,
     isDerived: false,
     sql,
   }
-  const { partitionCount, newTopic } = await resolveTopic(declared, clause, { environment })
-  const draft = { ...declared, partitionCount, topicSettings: topicSettingsOf(newTopic, existing) }
-  const columns = [
-    ...(await inferPart(draft, 'key', { clause, context })),
-    ...draft.columns,
-    ...(await inferPart(draft, 'value', { clause, context })),
-  ]
-  await checkInferredColumns({ ...draft, columns }, statement, context)
-  const source = completeFormats({ ...draft, columns }, clause, properties)
+  const { partitionCount, newTopic } = await resolveTopic(named, clause, { environment })
+  const declared = { ...named, partitionCount, topicSettings: topicSettingsOf(newTopic, existing) }
+  // The scale of a decimal comes from the values, so inferred columns need the whole sample.
+  const recordCount = statement.columns.length === 0 ? undefined : RECOGNITION_RECORDS
+  const captured =
+    newTopic !== null || clause.flag('CAPTURED') === false
+      ? null
+      : await describeCapture(await environment.sampleTopic(topic, recordCount), context.registry)
+  const isTyped = wantsTableColumns(statement, captured, { clause, context })
+  const capture = {
+    isTyped,
+    hasRowKeys: isTyped || captured?.hasRowKeys === true,
+    isUnordered: timestamp !== null,
+  }
+  let source: DataSource
+  if (isTyped) {
+    source = { ...declared, ...resolveCapturedSource(declared, captured), capture }
+    checkColumns(source.columns, statement)
+  } else {
+    // The state of the queries on a source depends on its capture, so a replacement keeps that.
+    const kept = existing === undefined ? (captured?.isRecognised ? capture : undefined) : existing.capture
+    source = await resolveFormats({ ...declared, capture: kept && { ...kept, isTyped } }, statement, {
+      clause,
+      context,
+    })
+  }
   compileTimestampColumn(source, context)
   if (existing !== undefined) {
     checkReplacement(existing, source)
@@ -106,8 +122,36 @@ export async function createSource(
     message: `${kind === 'STREAM' ? 'Stream' : 'Table'} created${notice && `.${notice}`}`,
     changes,
     newTopic,
-    newSchemas: await findMissingSchemas(source, { clause, context }),
+    newSchemas: isTyped ? [] : await findMissingSchemas(source, { clause, context }),
   }
+}
+
+/** Returns the source with the formats that its statement names, and the columns that they give. @throws KsqlError */
+async function resolveFormats(
+  declared: Omit<DataSource, Part>,
+  statement: CreateSource,
+  { clause, context }: { clause: WithClause; context: StatementContext },
+): Promise<DataSource> {
+  const formatOf = (part: Part) => {
+    const format = defaultFormatOf(part, context.properties)
+    return readFormat(clause, part, { fallback: format && { format }, sourceName: declared.name })
+  }
+  if (
+    declared.capture !== undefined &&
+    (clause.format('VALUE_FORMAT') ?? defaultFormatOf('value', context.properties)) === undefined
+  )
+    throw new KsqlError(
+      'The topic has the changes of a database table. Add CAPTURED = true to read its rows, or VALUE_FORMAT to read the records as they are.',
+      statement.name.span,
+    )
+  const draft = { ...declared, key: formatOf('key'), value: formatOf('value') }
+  const columns = [
+    ...(await inferPart(draft, 'key', { clause, context })),
+    ...draft.columns,
+    ...(await inferPart(draft, 'value', { clause, context })),
+  ]
+  await checkInferredColumns({ ...draft, columns }, statement, context)
+  return completeFormats({ ...draft, columns }, clause, context.properties)
 }
 
 /** @throws KsqlError */

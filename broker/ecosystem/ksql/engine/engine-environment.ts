@@ -29,7 +29,9 @@ export interface InsertedRecord {
 }
 
 /** One of the newest records of a topic. */
-export type SampledRecord = Pick<InsertedRecord, 'key' | 'value'>
+export type SampledRecord = Pick<InsertedRecord, 'key' | 'value'> & {
+  readonly headers?: readonly { readonly key: string }[]
+}
 
 /** Why a query stops. */
 export type StopReason = 'terminated' | 'replaced' | 'reset'
@@ -39,7 +41,7 @@ export interface EngineEnvironment {
   /** Returns null if the topic does not exist. */
   describeTopic(name: string): Promise<TopicFacts | null>
   /** Returns some of the newest records. Returns none if the topic is missing or cannot be read. */
-  sampleTopic(name: string): Promise<readonly SampledRecord[]>
+  sampleTopic(name: string, recordCount?: number): Promise<readonly SampledRecord[]>
   createTopic(topic: NewTopic): Promise<void>
   /** Sets these configs of a topic, and keeps the others. */
   configureTopic(name: string, configs: NewTopic['configs']): Promise<void>

@@ -89,17 +89,27 @@ export function writeCreateStatement(
   const valueColumns = (value?.columns ?? [{ name: 'VALUE', type: STRING }]).filter(
     (column) => !isSystemColumn(column.name),
   )
-  const keyLines = (key?.columns ?? []).map((column) => {
-    const isTaken = valueColumns.some((other) => other.name === column.name)
-    return `${quoteName(isTaken ? `${column.name}_KEY` : column.name)} ${writeType(column.type)} ${kind === 'TABLE' ? 'PRIMARY KEY' : 'KEY'}`
-  })
-  const lines = [
-    ...keyLines,
-    ...valueColumns.map((column) => `${quoteName(column.name)} ${writeType(column.type, indent)}`),
-  ]
-  const columns = indent === undefined ? lines.join(', ') : `\n${indent}${lines.join(`,\n${indent}`)}\n`
+  const keyColumns = (key?.columns ?? []).map((column) =>
+    valueColumns.some((other) => other.name === column.name)
+      ? { ...column, name: `${column.name}_KEY` }
+      : column,
+  )
+  const columns = writeColumns({ kind, key: keyColumns, value: valueColumns }, indent)
   const formats = `${key === null ? '' : `KEY_FORMAT = '${key.format}', `}VALUE_FORMAT = '${value?.format ?? 'KAFKA'}'`
   return `CREATE ${kind} ${quoteName(name)} (${columns}) WITH (KAFKA_TOPIC = '${topic}', ${formats});`
+}
+
+/** Returns the list of columns in a CREATE statement. */
+export function writeColumns(
+  { kind, key, value }: Pick<DataSource, 'kind'> & Readonly<Record<'key' | 'value', readonly SqlField[]>>,
+  indent?: string,
+): string {
+  const role = kind === 'TABLE' ? 'PRIMARY KEY' : 'KEY'
+  const lines = [
+    ...key.map(({ name, type }) => `${quoteName(name)} ${writeType(type)} ${role}`),
+    ...value.map(({ name, type }) => `${quoteName(name)} ${writeType(type, indent)}`),
+  ]
+  return indent === undefined ? lines.join(', ') : `\n${indent}${lines.join(`,\n${indent}`)}\n`
 }
 
 /** Returns the format and the columns of payloads without a schema, or null if there are none. */

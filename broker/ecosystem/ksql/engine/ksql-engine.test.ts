@@ -152,7 +152,7 @@ describe('the catalog', () => {
   })
 
   it('refuses the commands of a later version', async () => {
-    await expect(engine.replay([{ version: 3, sql: '', changes: [] }])).rejects.toThrow('version 3')
+    await expect(engine.replay([{ version: 4, sql: '', changes: [] }])).rejects.toThrow('version 4')
   })
 
   it('gives each step a stable name and its part of the SQL', async () => {
@@ -174,7 +174,8 @@ describe('the catalog', () => {
 })
 
 describe('a bad record', () => {
-  it('is logged with its bytes, and the query goes on', async () => {
+  it('is logged with its bytes, and a query without a total goes on', async () => {
+    await run('DROP TABLE totals;')
     await cluster.produce({ topic: 'orders', key: null, value: Buffer.from('{oops'), timestampMs: 0 })
     await run(`
       CREATE STREAM ratios AS SELECT id, 10 / amount ratio, CAST(customer AS INT) number FROM orders WHERE id > 1;

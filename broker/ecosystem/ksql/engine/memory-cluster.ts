@@ -8,8 +8,9 @@ import {
   TestDriver,
 } from '../../streams/index.ts'
 import type { FunctionRegistry } from '../functions/function-types.ts'
+import { captureOf } from '../plan/data-source.ts'
 import type { SchemaRegistryAccess } from '../plan/schema-access.ts'
-import { stopsQuery } from '../plan/stops-query.ts'
+import { refuseDrop, stopsQuery } from '../plan/stops-query.ts'
 import { KsqlError, toKsqlError } from '../types/ksql-error.ts'
 import type { PersistentQuery } from './catalog.ts'
 import type { Command } from './command.ts'
@@ -179,9 +180,15 @@ export class MemoryCluster implements EngineEnvironment {
     const previous = this.#queries.get(query.id)
     const onRecordError = (error: RecordError) => {
       this.recordErrors.push(error)
-      return stopsQuery(error, plan) ? 'fail' : 'continue'
+      return stopsQuery(error, plan.stopRules) ? 'fail' : 'continue'
     }
-    const driver = new TestDriver(topology, { onRecordError, stateFrom: previous?.driver })
+    const driver = new TestDriver(topology, {
+      onRecordError,
+      onDrop: (drop) => refuseDrop(drop, plan.stopRules),
+      // Java's joins know nothing of snapshots.
+      followsJava: captureOf(plan.outline.sources) === undefined,
+      stateFrom: previous?.driver,
+    })
     this.#queries.set(query.id, {
       query,
       driver,

@@ -2,6 +2,8 @@
 import { readSchemaFrame } from '../../../serde/schema-frame.ts'
 import type { DataSource, Part } from '../plan/data-source.ts'
 import { KsqlError } from '../types/ksql-error.ts'
+import { adviseCapturedStatement } from './captured-source.ts'
+import { describeCapture } from './describe-capture.ts'
 import type { SampledRecord } from './engine-environment.ts'
 import { inferPart, inferSource, writeCreateStatement } from './infer-source.ts'
 import type { StatementContext } from './statement-effect.ts'
@@ -47,6 +49,9 @@ async function adviseOn(
   records: readonly SampledRecord[],
   { registry }: StatementContext,
 ): Promise<string> {
+  const captured = await describeCapture(records, registry)
+  if (captured?.isRecognised && captured.value !== null && (kind === 'STREAM' || captured.key !== null))
+    return ` ${adviseCapturedStatement({ name, kind, topic }, captured)}`
   const parts = await inferSource(topic, records, registry).catch((error: unknown) => {
     if (error instanceof KsqlError) return null // the schema gives no columns, and the caller's error matters more
     throw error

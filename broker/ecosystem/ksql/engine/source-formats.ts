@@ -97,9 +97,14 @@ export function completeFormats(source: DataSource, clause: WithClause, properti
     isSingleValue && hasChoice(source.value)
       ? readFlag(properties, 'ksql.persistence.wrap.single.values')
       : undefined
+  // A sink takes the name of its primary key from the key, so the results of a captured table keep that name.
+  const keepsKeyName = source.capture?.isTyped === true && clause.format('KEY_FORMAT') === undefined
   const completed = {
     ...source,
-    key: { ...source.key, isWrapped: keyColumns.length === 1 && hasChoice(source.key) ? false : undefined },
+    key: {
+      ...source.key,
+      isWrapped: keyColumns.length === 1 && hasChoice(source.key) ? keepsKeyName : undefined,
+    },
     value: { ...source.value, isWrapped: wrapsValue ?? wrapsByDefault },
   }
   checkFormats(completed)

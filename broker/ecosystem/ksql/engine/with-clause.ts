@@ -29,6 +29,7 @@ export const SOURCE_PROPERTIES: readonly string[] = [
   'WINDOW_TYPE',
   'WINDOW_SIZE',
   'SOURCED_BY_CONNECTOR',
+  'CAPTURED',
 ]
 
 /** The properties of one statement. Each method returns undefined for a property that is not set, and throws KsqlError for a bad value. */

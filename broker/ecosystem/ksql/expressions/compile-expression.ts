@@ -13,6 +13,7 @@ import {
   isNumeric,
   isSameType,
   NULL_TYPE,
+  type Row,
   type SqlType,
   STRING,
 } from '../types/sql-type.ts'
@@ -27,6 +28,7 @@ import {
   type Context,
   constantTerm,
   convertTerm,
+  type Evaluate,
   locateError,
   NULL_OPERAND,
   type Term,
@@ -71,9 +73,38 @@ function compile(expression: Expression, context: Context): Term {
   const slot =
     context.scope.substitute?.(expression) ??
     (expression.kind === 'column' ? context.scope.resolveColumn(expression) : undefined)
-  if (slot === undefined) return compileNode(expression, context)
+  if (slot === undefined) {
+    const term = compileNode(expression, context)
+    return context.scope.followsSql ? stopNullOperand(term) : term
+  }
   const { index, type } = slot
   return { type, span, evaluate: (row) => row[index] ?? null }
+}
+
+function stopNullOperand(term: Term): Term {
+  if (term.constant !== undefined) return term
+  const { evaluate } = term
+  return {
+    ...term,
+    evaluate: (row) => {
+      try {
+        return evaluate(row)
+      } catch (error) {
+        if (error === NULL_OPERAND) return null
+        throw error
+      }
+    },
+  }
+}
+
+/** AND and OR with three values. One operand that is `decisive` gives the result, even if the other is null. */
+function combineLogically(left: Evaluate, right: Evaluate, decisive: boolean): Evaluate {
+  return (row) => {
+    const first = left(row)
+    if (first === decisive) return decisive
+    const second = right(row)
+    return second === decisive || first !== null ? second : null
+  }
 }
 
 function compileNode(node: Expression, context: Context): Term {
@@ -114,8 +145,14 @@ function compileNode(node: Expression, context: Context): Term {
     case 'comparison':
       return compileComparison(node, context)
     case 'logical': {
-      const left = toCondition(compile(node.left, context), node.operator)
-      const right = toCondition(compile(node.right, context), node.operator)
+      const [first, second] = [compile(node.left, context), compile(node.right, context)]
+      const [left, right] = [toCondition(first, node.operator), toCondition(second, node.operator)]
+      if (context.scope.followsSql)
+        return {
+          type: BOOLEAN,
+          span,
+          evaluate: combineLogically(first.evaluate, second.evaluate, node.operator === 'OR'),
+        }
       return {
         type: BOOLEAN,
         span,
@@ -187,10 +224,14 @@ function compileBetween(
 ): Term {
   const isAbove = compileComparison({ operator: '>=', left, right: low, span }, context).evaluate
   const isBelow = compileComparison({ operator: '<=', left, right: high, span }, context).evaluate
+  const isBetween = combineLogically(isAbove, isBelow, false)
   return {
     type: BOOLEAN,
     span,
-    evaluate: (row) => (isAbove(row) === true && isBelow(row) === true) !== isNegated,
+    evaluate: (row) => {
+      const result = isBetween(row)
+      return result === null ? null : result !== isNegated
+    },
   }
 }
 
@@ -206,14 +247,14 @@ function compileCast(node: ExpressionOf<'cast'>, context: Context): Term {
 }
 
 function compileCase({ operand, branches, otherwise, span }: ExpressionOf<'case'>, context: Context): Term {
-  const tests = branches.map(({ when }) =>
-    toCondition(
+  const tests = branches.map(({ when }) => {
+    const term =
       operand === null
         ? compile(when, context)
-        : compileComparison({ operator: '=', left: operand, right: when, span: when.span }, context),
-      'WHEN',
-    ),
-  )
+        : compileComparison({ operator: '=', left: operand, right: when, span: when.span }, context)
+    const test = toCondition(term, 'WHEN')
+    return context.scope.followsSql ? (row: Row) => term.evaluate(row) === true : test
+  })
   const results = [...branches.map(({ result }) => result), ...(otherwise === null ? [] : [otherwise])].map(
     (result) => compile(result, context),
   )

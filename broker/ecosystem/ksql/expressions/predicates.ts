@@ -1,4 +1,4 @@
-/** Comparisons, IN and LIKE. A comparison with null is false, not null. */
+/** Comparisons, IN and LIKE. A comparison with null is false, unless the scope follows SQL. */
 import type { ComparisonOperator, Expression, ExpressionOf } from '../language/ast.ts'
 import { widenNumbers } from '../types/cast.ts'
 import { areEqual, compareValues, isOrdered } from '../types/compare-values.ts'
@@ -50,13 +50,14 @@ export function compileComparison(
   const [evaluateLeft, evaluateRight] = [convertTerm(left, type).evaluate, convertTerm(right, type).evaluate]
   const test = TESTS[operator]
   const comparesNull = operator.startsWith('IS')
+  const unknown = context.scope.followsSql ? null : false
   return {
     type: BOOLEAN,
     span,
     evaluate: (row) => {
       const first = evaluateLeft(row)
       const second = evaluateRight(row)
-      return (comparesNull || (first !== null && second !== null)) && test(first, second)
+      return comparesNull || (first !== null && second !== null) ? test(first, second) : unknown
     },
   }
 }
@@ -73,7 +74,11 @@ export function compileIn({ operand, items, isNegated, span }: ExpressionOf<'in'
     span,
     evaluate: (row) => {
       const value = evaluate(row)
-      return (value !== null && candidates.some((candidate) => areEqual(value, candidate(row)))) !== isNegated
+      if (value !== null && candidates.some((candidate) => areEqual(value, candidate(row)))) return !isNegated
+      const isUnknown =
+        context.scope.followsSql &&
+        (value === null || candidates.some((candidate) => candidate(row) === null))
+      return isUnknown ? null : isNegated
     },
   }
 }

@@ -32,6 +32,8 @@ export interface Scope {
   readonly onError?: ((error: KsqlError, row: Row) => void) | undefined
   /** True if the values go into an aggregation, so that an error must stop the query. */
   readonly feedsAggregation?: boolean | undefined
+  /** True if a comparison with null is null, as in a database, and a null operand affects only its own operator. */
+  readonly followsSql?: boolean | undefined
   /** The query's properties, such as `ksql.functions.collect_list.limit`. */
   readonly properties?: Readonly<Record<string, unknown>> | undefined
 }

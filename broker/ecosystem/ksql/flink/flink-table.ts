@@ -63,6 +63,7 @@ export class FlinkTable {
   constructor(source: DataSource, context: TableContext) {
     this.source = source
     this.#context = context
+    if (source.capture?.isTyped) this.#refuse('comes from change events, which Loupe does not translate')
     if (source.window !== null)
       this.#refuse(
         'has windows in its keys, which Flink cannot read. Start from the stream that it is computed from',

@@ -135,7 +135,7 @@ async function findSpellings(
   const isJson = source.key.format === 'JSON' || source.value.format === 'JSON'
   const records = !isJson
     ? []
-    : await sampleTopic(server, source.topic, signal).catch((error: unknown) => {
+    : await sampleTopic(server, source.topic, { signal }).catch((error: unknown) => {
         if (error instanceof KsqlError) return [] // the topic exists only in the sandbox
         throw error
       })

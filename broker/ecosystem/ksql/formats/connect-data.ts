@@ -4,7 +4,7 @@ import { type Int64 } from '../../../base/int64.ts'
 import { quoteValue } from '../../../base/quoted-text.ts'
 import { formatTime, type TimeType } from '../../../serde/avro/logical-time.ts'
 import { TIME_TYPES } from '../../../serde/avro/logical-type.ts'
-import { CONNECT_TIME_TYPES } from '../../../serde/model/connect-types.ts'
+import { CONNECT_TIME_TYPES, VARIABLE_DECIMAL_NAME } from '../../../serde/model/connect-types.ts'
 import { formatJavaText } from '../../../serde/model/java-text.ts'
 import {
   isArray,
@@ -30,11 +30,12 @@ import {
   type SqlValue,
   structOf,
 } from '../types/sql-type.ts'
-import { isTimeKind } from '../types/time-text.ts'
-import { createTimeReader, createTimeWriter } from '../types/time-units.ts'
+import { isTimeKind, parseTimeText, type TimeKind } from '../types/time-text.ts'
+import { createTimeReader, createTimeWriter, timeKindOf } from '../types/time-units.ts'
 import { type Entries, type List, unlessNull, untyped } from '../types/value-parts.ts'
 
 const DEFAULT_PRECISION = 64
+const VARIABLE_INTEGER_DIGITS = 38
 const KINDS = {
   int8: 'INTEGER',
   int16: 'INTEGER',
@@ -50,6 +51,12 @@ const TIME_KINDS: Readonly<Record<string, PrimitiveKind>> = {
   [LOGICAL_NAMES.date]: 'DATE',
   [LOGICAL_NAMES.time]: 'TIME',
   [LOGICAL_NAMES.timestamp]: 'TIMESTAMP',
+}
+const TEXT_TIME_KINDS: Readonly<Record<string, TimeKind>> = {
+  'io.debezium.time.ZonedTimestamp': 'TIMESTAMP',
+  'io.debezium.time.IsoTimestamp': 'TIMESTAMP',
+  'io.debezium.time.IsoDate': 'DATE',
+  'io.debezium.time.IsoTime': 'TIME',
 }
 const SCHEMAS: Readonly<Record<PrimitiveKind | 'NULL', Schema>> = {
   NULL: { type: 'string' },
@@ -82,6 +89,21 @@ export function toSqlType(schema: Schema, keepsCase: boolean): SqlType {
     Number(schema.parameters?.['connect.decimal.precision']) || DEFAULT_PRECISION,
     Number(schema.parameters?.['scale'] ?? 0),
   )
+}
+
+/** Returns the type that a captured column has in its database. The schema of a decimal without a fixed scale does not give `variableScale`. */
+export function toDatabaseType(schema: Schema, variableScale: number): SqlType {
+  if (schema.type === 'array') return arrayOf(toDatabaseType(schema.items, variableScale))
+  if (schema.name === VARIABLE_DECIMAL_NAME)
+    return decimalOf(VARIABLE_INTEGER_DIGITS + variableScale, variableScale)
+  const timeType = findTimeType(schema)
+  const kind = timeType === undefined ? TEXT_TIME_KINDS[schema.name ?? ''] : timeKindOf(timeType)
+  return kind === undefined ? toSqlType(schema, false) : { kind }
+}
+
+/** True for a time whose digits below a millisecond are lost in SQL's types. */
+export function hasFineTime(schema: Schema): boolean {
+  return (findTimeType(schema)?.fractionDigits ?? 0) > 3
 }
 
 /** Returns the optional schema of a type. If there is a name, each struct is named after its path. */
@@ -211,6 +233,11 @@ function compile(schema: Schema, type: SqlType): (value: never) => SqlValue {
     })
     return ({ values }: Struct) => fields.map(({ index, read }) => read(values[index] ?? null))
   }
+  if (type.kind === 'DECIMAL' && schema.name === VARIABLE_DECIMAL_NAME)
+    return ({ values: [scale, bytes] }: Struct) =>
+      Buffer.isBuffer(bytes) ? fitDecimal(Decimal.fromBytes(bytes, Number(scale)), type, 'exact') : null
+  const textKind = TEXT_TIME_KINDS[schema.name ?? '']
+  if (textKind === type.kind) return (text: string) => parseTimeText(textKind, text.replace(/Z$/, ''))
   if (isUint64(schema)) return compileUnsigned(type)
   const from = toSqlType(schema, true)
   if (type.kind === 'STRING' && from.kind !== 'STRING') return compileText(schema)

@@ -15,6 +15,7 @@ export const FORMAT_NAMES = [
   'KAFKA',
   'JSON',
   'JSON_SR',
+  'CONNECT_JSON',
   'AVRO',
   'PROTOBUF',
   'PROTOBUF_NOSR',

@@ -5,11 +5,15 @@ import { parseAvroSchema } from '../../../serde/avro/avro-codec.ts'
 import { AvroWriter } from '../../../serde/avro/avro-writer.ts'
 import { createAvroText } from '../../../serde/model/avro-format.ts'
 import { compileAvroSchema, createAvroReader } from '../../../serde/model/avro-reader.ts'
+import { wrapInEnvelope } from '../../../serde/model/json-envelope.ts'
 import { jsonSchemaFormat, parseJsonSchema } from '../../../serde/model/json-schema-format.ts'
 import { createProtobufReader } from '../../../serde/model/protobuf-reader.ts'
 import { createProtoText } from '../../../serde/model/protobuf-text.ts'
 import { cacheBySchema, type Data, type Schema } from '../../../serde/model/schema.ts'
-import { writeReadableJson } from '../../../serde/model/write-json.ts'
+import {
+  createJsonWriter as createConnectWriter,
+  writeReadableJson,
+} from '../../../serde/model/write-json.ts'
 import { encodeMessageIndexes } from '../../../serde/protobuf/message-indexes.ts'
 import type { SchemaText } from '../../../serde/schema-codec.ts'
 import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../serde/schema-frame.ts'
@@ -36,6 +40,7 @@ import {
   toConnectSchema,
   toSqlType,
 } from './connect-data.ts'
+import { createConnectDecoder } from './connect-decoder.ts'
 import { createDelimitedReader, createDelimitedWriter, findDelimiter } from './delimited.ts'
 import type {
   FormatName,
@@ -52,6 +57,7 @@ import { createMessageWriter, findMessage } from './protobuf.ts'
 
 const MAX_CACHED_READERS = 1_000
 const DEFAULT_AVRO_NAME = 'io.confluent.ksql.avro_schemas.KsqlDataSourceSchema'
+const writeConnectJson = createConnectWriter({ hasNumericDecimals: false, replacesNull: false })
 
 /** What each format can do. `schemaType` is null for a format without a registry. */
 export const FORMATS: Readonly<
@@ -65,6 +71,7 @@ export const FORMATS: Readonly<
   NONE: { schemaType: null, canWrap: false, canUnwrap: false },
   JSON: { schemaType: null, canWrap: true, canUnwrap: true },
   JSON_SR: { schemaType: 'JSON', canWrap: true, canUnwrap: true },
+  CONNECT_JSON: { schemaType: null, canWrap: true, canUnwrap: true },
   AVRO: { schemaType: 'AVRO', canWrap: true, canUnwrap: true },
   PROTOBUF: { schemaType: 'PROTOBUF', canWrap: true, canUnwrap: false },
   PROTOBUF_NOSR: { schemaType: null, canWrap: true, canUnwrap: false },
@@ -161,6 +168,10 @@ export function createRowReader(spec: FormatSpec, options: ReaderOptions = {}): 
   if (first === undefined) return () => []
   if (spec.format === 'JSON') return createJsonReader(spec, options.neededColumns)
   if (spec.format === 'DELIMITED') return createDelimitedReader(spec)
+  if (spec.format === 'CONNECT_JSON') {
+    const [decode, toRow] = [createConnectDecoder(), createDataReader(spec)]
+    return withKsqlErrors((bytes) => toRow(decode(bytes)))
+  }
   if (spec.format === 'KAFKA') {
     const codec = KAFKA_CODECS[first.type.kind]
     return (bytes) => [codec?.read(bytes) ?? null]
@@ -203,6 +214,11 @@ function createEncoder(
     if (schema === null || !hasOtherTimeUnit(schema, type)) return (value) => Buffer.from(write(value))
     const convert = createValueWriter(type, schema)
     return (value) => Buffer.from(writeReadableJson(schema, convert(value)))
+  }
+  if (spec.format === 'CONNECT_JSON') {
+    const schema = toConnectSchema(type)
+    const convert = createValueWriter(type, schema)
+    return (value) => wrapInEnvelope(schema, writeConnectJson(schema, convert(value)))
   }
   if (spec.format === 'AVRO') {
     const avro = parseAvroSchema(text ?? createSchema(spec))
@@ -250,11 +266,14 @@ function createFramedReader(spec: FormatSpec, { findSchema, neededColumns }: Rea
   }
 }
 
-function createDataReader(spec: FormatSpec): (data: Data) => Row | null {
+/** Returns the reader of Connect's data. JSON without a schema is read as the format JSON reads it. */
+export function createDataReader(spec: FormatSpec): (data: Data) => Row | null {
   const { type, isUnwrapped } = topOf(spec)
   const readerOf = cacheBySchema((schema: Schema) => createValueReader(schema, type))
   const toRow = unlessNull((value: List): Row => (isUnwrapped ? [value] : value))
-  return ({ schema, value }) => (schema === null ? null : toRow(readerOf(schema)(value)))
+  const readJson = createJsonReader(spec)
+  return ({ schema, value }) =>
+    schema === null ? readJson(Buffer.from(writeReadableJson(null, value))) : toRow(readerOf(schema)(value))
 }
 
 /** Returns the type of the whole key or value. */

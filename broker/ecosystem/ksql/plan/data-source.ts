@@ -1,5 +1,6 @@
 /** A stream or table of the catalog, as plain JSON data. Commands store it, so a change needs a new command version. */
 import type { FormatName, FormatSpec } from '../formats/format.ts'
+import { FORMATS } from '../formats/formats.ts'
 import type { SourceKind } from '../language/ast.ts'
 import { BIGINT, INTEGER, type SqlField } from '../types/sql-type.ts'
 
@@ -30,6 +31,16 @@ export interface TimestampColumn {
   readonly format: string | null
 }
 
+/** What is known about records that come from a captured database table, directly or through queries. */
+export interface Capture {
+  /** The columns are those of the table, and queries follow SQL's rules instead of ksqlDB's. */
+  readonly isTyped: boolean
+  /** Each record is a row, under the primary key of its table. */
+  readonly hasRowKeys: boolean
+  /** A column gives the records their time, so those of a snapshot are in no order. */
+  readonly isUnordered: boolean
+}
+
 /** A stream or table. */
 export interface DataSource {
   readonly name: string
@@ -52,6 +63,7 @@ export interface DataSource {
   readonly isDerived: boolean
   /** The result of `joinDelayMsOf` for its query. Earlier releases stored none. */
   readonly joinDelayMs?: number
+  readonly capture?: Capture | undefined
   /** The statement that created it. */
   readonly sql: string
 }
@@ -80,6 +92,28 @@ export function isWindowColumn(name: string): boolean {
 /** Returns true for the names that no declared column may have. */
 export function isSystemColumn(name: string): boolean {
   return isWindowColumn(name) || PSEUDO_COLUMNS.some((column) => column.name === name)
+}
+
+/** True if the records of the topic are change events, from which the reader takes the rows. */
+export function readsChangeEvents({ capture, isDerived }: DataSource): boolean {
+  return capture?.isTyped === true && !isDerived
+}
+
+/** Returns what the result of a query inherits from its sources, or undefined if none of them is captured. */
+export function captureOf(sources: readonly { readonly source: DataSource }[]): Capture | undefined {
+  const captures = sources.flatMap(({ source }) => source.capture ?? [])
+  if (captures.length === 0) return undefined
+  return {
+    isTyped: captures.some(({ isTyped }) => isTyped),
+    hasRowKeys: false,
+    isUnordered: captures.some(({ isUnordered }) => isUnordered),
+  }
+}
+
+/** True if equal keys can have different bytes, because the bytes name or contain a schema. */
+export function hasSchemaInKeys(source: DataSource): boolean {
+  const { format } = source.key
+  return FORMATS[format].schemaType !== null || format === 'CONNECT_JSON' || readsChangeEvents(source)
 }
 
 /** Returns the columns in the key or in the value, in their order. */

@@ -5,25 +5,27 @@ import type {
   KTable,
   RecordContext,
   SessionAggregator,
+  TableAggregator,
   TableOptions,
 } from '../../streams/index.ts'
-import { compileAggregate } from '../expressions/compile-row-function.ts'
 import type { CompiledAggregate } from '../expressions/scope.ts'
-import type { Expression, Span, WindowClause } from '../language/ast.ts'
+import type { Expression, FunctionCall, Span, WindowClause } from '../language/ast.ts'
 import { fingerprintOf } from '../language/expression-tree.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
 import type { AnalyzedQuery } from './analyze-query.ts'
 import { checkKeyType } from './check-key-type.ts'
-import { type KeyWindow, WINDOW_COLUMNS } from './data-source.ts'
+import { captureOf, type KeyWindow, WINDOW_COLUMNS } from './data-source.ts'
 import type { Flow, TableView } from './flow.ts'
+import { DEFAULT_WINDOW_AGE_MS, keepsWindowsOpen, SNAPSHOT_GRACE_MS } from './grace-period.ts'
 import { joinDelayMsOf } from './join-delay.ts'
 import { ORIGIN_COLUMNS } from './outline.ts'
 import { columnReference, compileEvaluator, evaluateAll, isLiteral, scopeOf } from './plan-context.ts'
-import { DEFAULT_WINDOW_AGE_MS } from './plan-joins.ts'
 import { isKeyedBy } from './plan-row-steps.ts'
 import type { Planning } from './plan-source.ts'
 import { createStateKeySerde, createStateRowSerde, type Key, rowOfKey, windowOfKey } from './row-serdes.ts'
+import { compileSqlAggregate } from './sql-aggregates.ts'
+import { SKIP_ADVICE, skipsRecords } from './stops-query.ts'
 
 const STORE = 'aggregate'
 /** A table with EMIT FINAL keeps this many closed windows of a key for pull queries, unless RETENTION says otherwise. */
@@ -41,7 +43,7 @@ export function planAggregation(
   { context, shapes }: Planning,
 ): Flow {
   const { groupBy, aggregates: calls } = analyzed
-  const query = context.keepsGracePeriod ? analyzed.query : allowForJoinDelay(analyzed)
+  const query = context.keepsGracePeriod ? analyzed.query : chooseGracePeriod(analyzed)
   const span = query.groupBy?.span ?? query.span
   const scope = scopeOf(flow.layout, context)
   const keys = groupBy.map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
@@ -54,34 +56,53 @@ export function planAggregation(
     ...calls.flatMap((call) => call.arguments.filter((node) => !isLiteral(node))),
     ...origins,
   ].map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
-  const aggregates = calls.map((call) => ({ call, ...compileAggregate(call, scopeOf(inputs, context)) }))
+  const compile = (call: FunctionCall) => ({ call, ...compileSqlAggregate(call, inputs, context) })
+  const aggregates = calls.map(compile)
   checkAggregates(aggregates, { flow, analyzed })
+  const isCaptured = captureOf(analyzed.names.sources) !== undefined
+  // A database has no group without rows, so a last state counts the rows.
+  const deletesGroups = isCaptured && flow.records.kind === 'TABLE'
+  const kept = deletesGroups
+    ? [...aggregates, compile({ kind: 'call', name: 'COUNT', arguments: [], span })]
+    : aggregates
 
-  const key = createStateKeySerde(keys.map(({ type }) => ({ name: 'KEY', type })))
+  const key = createStateKeySerde(
+    keys.map(({ type }) => ({ name: 'KEY', type })),
+    { keepsNull: context.followsSql },
+  )
   const grouping = { name: 'group-by', span, key, value: createStateRowSerde(inputs.length) }
   const state = {
     name: STORE,
     span,
     store: STORE,
     key,
-    value: createStateRowSerde(aggregates.length),
+    value: createStateRowSerde(kept.length),
     isCommutative: calls.every(({ name }) => COMMUTATIVE.includes(name)),
   }
-  const aggregator = createAggregator(aggregates)
+  const aggregator = createAggregator(kept)
   const regroup = (_key: Key, row: Row, record: RecordContext): [Row | null, Row] => {
     const values = evaluateAll(keys, row, record)
-    return [values.includes(null) ? null : values, evaluateAll(inputs, row, record)]
+    const isSkipped = !context.followsSql && values.includes(null)
+    if (isSkipped && isCaptured && !skipsRecords(context.properties))
+      throw new KsqlError(
+        `A value of GROUP BY is NULL, and the key of this query cannot be. Group by COALESCE(…) instead. ${SKIP_ADVICE}`,
+        span,
+        { code: 'advised' },
+      )
+    return [isSkipped ? null : values, evaluateAll(inputs, row, record)]
   }
   let states: KTable<Key, Row>
   if (flow.records.kind === 'TABLE')
-    states = flow.records.table.groupBy<Key, Row>(regroup, grouping).aggregate(aggregator, state)
+    states = flow.records.table
+      .groupBy<Key, Row>(regroup, grouping)
+      .aggregate(deletesGroups ? withoutEmptyGroups(aggregator) : aggregator, state)
   else {
     const options = { name: 'aggregate-inputs', span }
     const keepsKey =
       flow.window === null && isKeyedBy(flow, groupBy) && query.joins.every(({ type }) => type !== 'RIGHT')
     const { stream } = flow.records
     const arguments_ = keepsKey
-      ? stream.mapValues((row, _key, record) => row && evaluateAll(inputs, row, record), options)
+      ? stream.mapValues<Row | null>((row, _key, record) => row && evaluateAll(inputs, row, record), options)
       : stream.map<Key, Row | null>(
           (oldKey, row, record) => (row === null ? [null, null] : regroup(oldKey, row, record)),
           options,
@@ -168,7 +189,7 @@ function checkAggregates(
   for (const { call, subtract, stateType } of aggregates) {
     if (flow.records.kind === 'TABLE' && subtract === undefined) {
       throw new KsqlError(
-        `${call.name} cannot aggregate a table, because it cannot take back a row that changes. Use it on a stream.`,
+        `${call.name} cannot aggregate a table, because it cannot take back a row that changes. Use it on a stream${captureOf(analyzed.names.sources) === undefined ? '' : ', if the rows are only inserted'}.`,
         call.span,
       )
     }
@@ -203,6 +224,16 @@ function createAggregator(aggregates: readonly CompiledAggregate[]) {
         return subtract(states[index] ?? null, row)
       }),
   }
+}
+
+/** The last state is the number of rows. The library deletes a group whose state is null. */
+function withoutEmptyGroups(aggregator: ReturnType<typeof createAggregator>): TableAggregator<Key, Row, Row> {
+  const subtract = (states: Row, row: Row) => {
+    const rest = aggregator.subtract(states, row)
+    return rest.at(-1) === 0 ? null : rest
+  }
+  // The steps after the aggregation get a deletion, and never null as a row.
+  return { ...aggregator, subtract: subtract as TableAggregator<Key, Row, Row>['subtract'] }
 }
 
 function aggregateWindows(
@@ -251,12 +282,14 @@ function aggregateWindows(
 }
 
 /**
- * Keeps a window open for the records that an outer join holds back. A quiet partition holds them for longer than the
+ * Keeps a window open for a snapshot, and for the records that an outer join holds back. A quiet partition holds them for longer than the
  * join's window, so a window that need not close for its result stays open as long as by default.
  */
-function allowForJoinDelay(analyzed: AnalyzedQuery): AnalyzedQuery['query'] {
+function chooseGracePeriod(analyzed: AnalyzedQuery): AnalyzedQuery['query'] {
   const { query } = analyzed
   const { window } = query
+  if (window !== null && keepsWindowsOpen(analyzed))
+    return { ...query, window: { ...window, graceMs: SNAPSHOT_GRACE_MS } }
   const delayMs = joinDelayMsOf(analyzed)
   if (window === null || delayMs === 0) return query
   const isFinal = query.emit === 'FINAL'

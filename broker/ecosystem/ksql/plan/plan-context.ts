@@ -20,6 +20,8 @@ export interface PlanContext {
   readonly keepsGracePeriod?: boolean
   /** True for the steps whose rows go into an aggregation. */
   readonly feedsAggregation?: boolean
+  /** True for a query on a typed captured source, whose result must be that of the database. */
+  readonly followsSql?: boolean
   /** @throws KsqlError */
   readonly getSource: (name: Name) => DataSource
   readonly findCustomType: (name: string) => SqlType | undefined
@@ -68,6 +70,7 @@ export function scopeOf(layout: Layout, context: PlanContext): Scope {
     findCustomType: context.findCustomType,
     functions: context.functions,
     feedsAggregation: context.feedsAggregation,
+    followsSql: context.followsSql,
     properties: context.properties,
   }
 }

@@ -2,7 +2,6 @@
 import { assert } from '../../../base/assert.ts'
 import type { JoinWindow, KStream, KTable, RecordContext, Serde } from '../../streams/index.ts'
 import type { FormatSpec } from '../formats/format.ts'
-import { FORMATS } from '../formats/formats.ts'
 import type { Expression, JoinWindow as WithinClause } from '../language/ast.ts'
 import { fingerprintOf } from '../language/expression-tree.ts'
 import { KsqlError } from '../types/ksql-error.ts'
@@ -10,8 +9,9 @@ import { formatType, isSameType, type Row, type SqlType } from '../types/sql-typ
 import { isColumn, type JoinStep } from './analyze-joins.ts'
 import type { AnalyzedQuery } from './analyze-query.ts'
 import { checkKeyType } from './check-key-type.ts'
-import { type DataSource, formatSpecOf } from './data-source.ts'
+import { captureOf, type DataSource, formatSpecOf, hasSchemaInKeys } from './data-source.ts'
 import type { Flow, Records } from './flow.ts'
+import { DEFAULT_WINDOW_AGE_MS, readsSnapshot, SNAPSHOT_GRACE_MS } from './grace-period.ts'
 import { shapeOf } from './outline.ts'
 import { compileEvaluator, type Evaluator, scopeOf } from './plan-context.ts'
 import { type Planning, planSource } from './plan-source.ts'
@@ -23,9 +23,7 @@ import {
   rowOfKey,
   withWindow,
 } from './row-serdes.ts'
-
-/** Without GRACE PERIOD, a window accepts late records until it is this old. */
-export const DEFAULT_WINDOW_AGE_MS = 86_400_000
+import { SKIP_ADVICE, skipsRecords } from './stops-query.ts'
 
 /** The key bytes that decide a record's partition. Null stands for Loupe's own encoding. */
 type Partitioning = FormatSpec | null
@@ -69,6 +67,7 @@ export function planJoins(analyzed: AnalyzedQuery, planning: Planning): Flow {
       right,
       partitioning,
       planning,
+      analyzed,
       addedKey: step === joins.at(-1) ? joinKey : null,
     })
   }
@@ -76,7 +75,7 @@ export function planJoins(analyzed: AnalyzedQuery, planning: Planning): Flow {
 }
 
 function partitioningOf(source: DataSource): Partitioning {
-  return FORMATS[source.key.format].schemaType === null ? formatSpecOf(source, 'key') : null
+  return hasSchemaInKeys(source) ? null : formatSpecOf(source, 'key')
 }
 
 function isSamePartitioning(left: Partitioning, right: Partitioning): boolean {
@@ -103,6 +102,7 @@ interface JoinInputs {
   readonly right: Flow
   readonly partitioning: Partitioning
   readonly planning: Planning
+  readonly analyzed: AnalyzedQuery
   readonly addedKey: Expression | null
 }
 
@@ -198,14 +198,25 @@ function joinStream(
   ]
   if (right.records.kind === 'TABLE') {
     const method = step.clause.type === 'LEFT' ? 'leftJoinTable' : 'joinTable'
+    // The database would join a row with its partner, whichever of them was captured first.
+    const waitsForRow =
+      method === 'joinTable' &&
+      step.right.source.capture !== undefined &&
+      captureOf(inputs.analyzed.names.sources.slice(0, 1)) !== undefined
     return {
       kind: 'STREAM',
-      stream: stream[method]<Row, Row | null>(right.records.table, join, { name, span, key, value }),
+      stream: stream[method]<Row, Row | null>(right.records.table, join, {
+        name,
+        span,
+        key,
+        value,
+        ...(waitsForRow && { waitsForRow }),
+      }),
     }
   }
   assert(within !== null, 'a join of two streams has a window')
   const other = keyed(right, 'right')
-  const window = joinWindowOf(within)
+  const window = joinWindowOf(within, inputs)
   if (step.clause.type === 'RIGHT') {
     const mirrored = { ...window, beforeMs: window.afterMs, afterMs: window.beforeMs }
     const options = { name, span, key, value: otherValue, otherValue: value, window: mirrored }
@@ -232,12 +243,26 @@ function joinStream(
   }
 }
 
-function joinWindowOf({ beforeMs, afterMs, graceMs }: WithinClause): JoinWindow {
+function joinWindowOf(
+  { beforeMs, afterMs, graceMs, span }: WithinClause,
+  { analyzed, planning }: JoinInputs,
+): JoinWindow {
+  const hasSnapshot = readsSnapshot(analyzed)
+  if (
+    hasSnapshot &&
+    graceMs !== null &&
+    graceMs < SNAPSHOT_GRACE_MS &&
+    !skipsRecords(planning.context.properties)
+  )
+    throw new KsqlError(
+      `The rows of a snapshot are not in the order of their times, so this join would miss some. Leave out GRACE PERIOD. ${SKIP_ADVICE}`,
+      span,
+    )
   if (graceMs !== null) return { beforeMs, afterMs, graceMs }
   return {
     beforeMs,
     afterMs,
-    graceMs: Math.max(0, DEFAULT_WINDOW_AGE_MS - beforeMs - afterMs),
+    graceMs: hasSnapshot ? SNAPSHOT_GRACE_MS : Math.max(0, DEFAULT_WINDOW_AGE_MS - beforeMs - afterMs),
     emitUnmatched: 'at-once',
   }
 }

@@ -40,13 +40,14 @@ import {
   type Key,
   withWindow,
 } from './row-serdes.ts'
+import { LENIENT_RULES, type StopRules, skipsRecords, stopRulesOf } from './stops-query.ts'
 import { compileTimestampColumn } from './timestamp-column.ts'
 
 /** A query that can run. */
 export interface PersistentPlan {
   readonly topology: Topology
   readonly outline: Outline
-  readonly hasAggregation: boolean
+  readonly stopRules: StopRules
   /** How long after its own time a result can be written, because it waits for a window to close. */
   readonly resultDelayMs: number
   /** For a table: its store. A row has the table's columns outside of the key, in their order. */
@@ -123,13 +124,16 @@ export function planSink(
     .filter(({ keyIndex }) => keyIndex < 0)
     .map((column, index) => convertTo(targets[index]?.type, column, body))
   const select = { name: 'select', span: selectSpanOf(body) }
-  const project = (row: Row, _key: Key, record: RecordContext) => evaluateAll(values, row, record)
+  const project = (row: Row, _key: Key, record: RecordContext): Row => evaluateAll(values, row, record)
   let stream: KStream<Key, Row | null>
   let view: TableView | null = null
   if (flow.records.kind === 'STREAM')
     stream = flow.records.stream.mapValues((row, key, record) => row && project(row, key, record), select)
   else if (flow.records.view === null) {
-    const key = withWindow(createStateKeySerde(columnsOf(sink, 'key')), flow.window)
+    const key = withWindow(
+      createStateKeySerde(columnsOf(sink, 'key'), { keepsNull: context.followsSql }),
+      flow.window,
+    )
     view = { store: 'result', read: (stored) => stored.value }
     stream = flow.records.table
       .mapValues(project, { ...select, store: view.store, key, value: createStateRowSerde(values.length) })
@@ -157,7 +161,7 @@ export function planSink(
   return {
     topology: planning.builder.build(),
     outline: outlineOf(body),
-    hasAggregation: analyzed.groupBy !== null,
+    stopRules: stopRulesOf(analyzed, context.properties),
     resultDelayMs: resultDelayMsOf(body),
     view,
     isReordered: timestamp !== undefined && planning.resultTime === undefined,
@@ -187,7 +191,10 @@ export function planSourceTable(source: DataSource, context: PlanContext, span: 
   return {
     topology: planning.builder.build(),
     outline: { query: null, sources: [from], select: [], shapes: planning.shapes },
-    hasAggregation: false,
+    stopRules: {
+      ...LENIENT_RULES,
+      needsEveryRecord: source.capture !== undefined && !skipsRecords(context.properties),
+    },
     resultDelayMs: 0,
     view: { store: `table-${source.name}`, read: (stored) => stored.value.slice(skippedCount) },
     stateSignature,

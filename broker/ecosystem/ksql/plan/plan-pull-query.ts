@@ -63,11 +63,12 @@ export function analyzePullQuery(query: Query, context: PlanContext): AnalyzedQu
 /** @throws KsqlError */
 export function planTablePull(
   analyzed: AnalyzedQuery,
-  context: PlanContext,
+  outerContext: PlanContext,
   { queryId, view }: { readonly queryId: string; readonly view: TableView },
 ): TablePullPlan {
   const { query, where, select } = analyzed
   const [{ alias, source, span }] = analyzed.names.sources
+  const context = { ...outerContext, followsSql: source.capture?.isTyped === true }
   const layout = readableColumnsOf(source).map(({ name, type }) => ({
     expression: columnReference(alias, name, span),
     type,

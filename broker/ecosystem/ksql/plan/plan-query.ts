@@ -10,7 +10,8 @@ import { KsqlError } from '../types/ksql-error.ts'
 import { containsType } from '../types/sql-type.ts'
 import { includesExpression, isColumn } from './analyze-joins.ts'
 import { type AnalyzedQuery, analyzeQuery } from './analyze-query.ts'
-import type { TimestampColumn } from './data-source.ts'
+import { findTotals } from './count-rows-once.ts'
+import { captureOf, type TimestampColumn } from './data-source.ts'
 import type { Flow } from './flow.ts'
 import { ORIGIN_COLUMNS, type Outline, shapeOf } from './outline.ts'
 import { planAggregation } from './plan-aggregation.ts'
@@ -37,10 +38,11 @@ export interface QueryBody {
 /** @throws KsqlError */
 export function planQueryBody(
   query: Query,
-  context: PlanContext,
+  outerContext: PlanContext,
   options: { readonly isPersistent: boolean; readonly timestamp?: TimestampColumn | null },
 ): QueryBody {
-  const analyzed = analyzeQuery(query, context, options)
+  const analyzed = analyzeQuery(query, outerContext, options)
+  const context = { ...outerContext, followsSql: captureOf(analyzed.names.sources)?.isTyped === true }
   const { where, partitionBy, tableFunctions, groupBy, having, select } = analyzed
   const usesColumn = findUsedColumns(analyzed)
   const planning: Planning = {
@@ -49,6 +51,10 @@ export function planQueryBody(
     usesColumn,
     resultTime: findResultTime(analyzed, usesColumn, options.timestamp ?? null),
     needsWholeTables: analyzed.joins.length > 0 || context.properties['auto.offset.reset'] !== 'latest',
+    needsSnapshots:
+      context.properties['auto.offset.reset'] === undefined &&
+      (options.isPersistent || groupBy !== null || analyzed.joins.length > 0),
+    totals: findTotals(analyzed, context.properties),
     shapes: new Map(),
     readers: [],
   }

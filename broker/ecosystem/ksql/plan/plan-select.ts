@@ -6,6 +6,7 @@ import { evaluateAll, type PlanContext } from './plan-context.ts'
 import { type PersistentPlan, prepareReaders, selectSpanOf } from './plan-persistent-query.ts'
 import { type OutputColumn, outlineOf, planQueryBody } from './plan-query.ts'
 import { type Key, rowOfKey, windowOfKey } from './row-serdes.ts'
+import { stopRulesOf } from './stops-query.ts'
 
 /** A column of a query's result. */
 export interface ResultColumn extends SqlField {
@@ -27,7 +28,7 @@ export interface RowInfo {
 export type RowListener = (row: Row, info: RowInfo) => void
 
 /** A query that runs as a transient topology. A pull query stops at the end of its topic, and always starts at the beginning. */
-export interface TopologyPlan extends Pick<PersistentPlan, 'prepare' | 'outline' | 'hasAggregation'> {
+export interface TopologyPlan extends Pick<PersistentPlan, 'prepare' | 'outline' | 'stopRules'> {
   readonly kind: 'push' | 'pull-stream'
   readonly columns: readonly ResultColumn[]
   readonly limit: number | null
@@ -79,7 +80,7 @@ export function planTransientQuery(
     sourceNames: analyzed.names.sources.map(({ source }) => source.name),
     topology: planning.builder.build(),
     outline: outlineOf(body),
-    hasAggregation: analyzed.groupBy !== null,
+    stopRules: stopRulesOf(analyzed, context.properties),
     prepare: (record) => prepareReaders(planning, record),
   }
 }

@@ -1,9 +1,19 @@
 /** Reads a source's topic into rows. */
+
+import { STRING_SCHEMA } from '../../../serde/model/schema.ts'
+import { isPlaceholder } from '../../../serde/model/unavailable-values.ts'
 import type { KStream, KTable, RecordContext, Serde, StreamsBuilder } from '../../streams/index.ts'
-import { FORMATS } from '../formats/formats.ts'
 import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
 import { keyReferencesOf } from './analyze-joins.ts'
-import { columnsOf, type DataSource, readableColumnsOf, type TimestampColumn } from './data-source.ts'
+import { countRowsOnce, OPERATION_COLUMNS, type Totals } from './count-rows-once.ts'
+import {
+  columnsOf,
+  type DataSource,
+  hasSchemaInKeys,
+  readableColumnsOf,
+  readsChangeEvents,
+  type TimestampColumn,
+} from './data-source.ts'
 import type { Flow } from './flow.ts'
 import { type Shape, shapeOf } from './outline.ts'
 import { columnReference, type PlanContext } from './plan-context.ts'
@@ -22,6 +32,9 @@ import { compileSourceTime } from './timestamp-column.ts'
 /** Above 0, a query does not trust where the keys of its sources are, and spreads them over this many partitions itself. */
 export const REPARTITION_SETTING = 'loupe.repartition.sources'
 
+/** Identifies the row of a record if the stream declares no key column. */
+const KEY_BYTES: Serde<Key> = { deserialize: (bytes) => [bytes.toString('latin1')], serialize: () => null }
+
 /** The topology that is being built. */
 export interface Planning {
   readonly builder: StreamsBuilder
@@ -30,6 +43,9 @@ export interface Planning {
   readonly usesColumn: (alias: string, name: string) => boolean
   /** If true, tables are read from their beginning, also if the query starts with new records. */
   readonly needsWholeTables: boolean
+  /** If true, captured streams are read from their beginning too. */
+  readonly needsSnapshots?: boolean
+  readonly totals?: Totals | undefined
   /** The column of the only source whose time the result gets. The records are put in the order of that time. */
   readonly resultTime?: TimestampColumn | undefined
   /** Collects the shapes of the `Outline`. */
@@ -54,36 +70,46 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
   const neededColumns = columnsOf(source, 'value').map(
     ({ name }) => isUsed(name) || name === source.timestamp?.column,
   )
+  const { capture } = source
+  const keyColumns = columnsOf(source, 'key')
+  const isCountedOnce = source.kind === 'STREAM' && capture?.hasRowKeys && !OPERATION_COLUMNS.some(isUsed)
+  const totals = isCountedOnce ? planning.totals : undefined
   const serdes = {
-    key: withWindow(createSourceSerde(source, 'key', context), source.window),
+    key:
+      totals !== undefined && keyColumns.length === 0
+        ? KEY_BYTES
+        : withWindow(createSourceSerde(source, 'key', context), source.window),
     value: createSourceSerde(source, 'value', { registry: context.registry, neededColumns }),
   }
   planning.readers.push({ topic: source.topic, ...serdes })
   const timestamp = compileSourceTime(source, context, planning.resultTime)
   const readers = columns.map(({ name }) => createColumnReader(source, name))
-  let stream: KStream<Key, Row | null> = builder
-    .stream(source.topic, {
-      name: `source-${source.name}`,
-      span,
-      ...serdes,
-      ...(timestamp && { timestamp }),
-      ...(source.kind === 'TABLE' && planning.needsWholeTables && { startAt: 'earliest' }),
-    })
-    .mapValues(
-      (values, key, record) => {
-        if (values === null) return null
-        const row: SqlValue[] = []
-        for (const read of readers) row.push(read(key, values, record))
-        return row
-      },
-      { name: `columns-${source.name}`, span },
-    )
+  const isTable = source.kind === 'TABLE'
+  const hasSnapshot = isTable && capture !== undefined
+  const needsAll = isTable ? planning.needsWholeTables : capture !== undefined && planning.needsSnapshots
+  const records: KStream<Key, Row | null> = builder.stream(source.topic, {
+    name: `source-${source.name}`,
+    span,
+    ...serdes,
+    ...(timestamp && { timestamp }),
+    ...(needsAll && { startAt: 'earliest' }),
+    hasSnapshot,
+  })
+  let stream: KStream<Key, Row | null> = (
+    totals === undefined ? records : countRowsOnce(records, from, { totals, neededColumns })
+  ).mapValues<Row | null>(
+    (values, key, record) => {
+      if (values === null) return null
+      const row: SqlValue[] = []
+      for (const read of readers) row.push(read(key, values, record))
+      return row
+    },
+    { name: `columns-${source.name}`, span },
+  )
   const value = createStateRowSerde(columns.length)
-  const keyColumns = columnsOf(source, 'key')
   // A join on a foreign key finds a row's partition from the bytes of this serde, so they must be the bytes that chose it.
-  const hasSchemaIds = FORMATS[source.key.format].schemaType !== null
-  const key =
-    repartition ?? (hasSchemaIds ? withWindow(createStateKeySerde(keyColumns), source.window) : serdes.key)
+  const stateKey = createStateKeySerde(keyColumns, { keepsNull: context.followsSql })
+  const key = repartition ?? (hasSchemaInKeys(source) ? withWindow(stateKey, source.window) : serdes.key)
   const partitionCount = keyColumns.length > 0 ? Number(context.properties[REPARTITION_SETTING] ?? 0) : 0
   if (repartition !== undefined || partitionCount > 0)
     stream = stream.repartition({
@@ -108,8 +134,25 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
   if (source.kind === 'STREAM') return { ...flow, records: { kind: 'STREAM', stream } }
   const store = `table-${source.name}`
   // A null value deletes a row, so the rows of a table are never null.
-  const table = stream.toTable({ name: store, span, store, key, value }) as KTable<Key, Row>
+  const table = stream.toTable({
+    name: store,
+    span,
+    store,
+    key,
+    value,
+    hasSnapshot,
+    ...(readsChangeEvents(source) && { complete: keepUnchangedValues }),
+  }) as KTable<Key, Row>
   return { ...flow, records: { kind: 'TABLE', table, view: null } }
+}
+
+/** PostgreSQL sends a placeholder instead of a large value that an update has not changed. */
+function keepUnchangedValues(update: Row | null, readRow: () => Row | null): Row | null {
+  const isMissing = (value: SqlValue) => isPlaceholder(STRING_SCHEMA, value)
+  const row = update?.some(isMissing) ? readRow() : null
+  return row === null || update === null
+    ? update
+    : update.map((value, index) => (isMissing(value) ? (row[index] ?? null) : value))
 }
 
 /** Returns a function that takes a column from the parts of a record. */

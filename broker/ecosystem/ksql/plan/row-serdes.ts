@@ -4,11 +4,12 @@ import { describeError } from '../../../base/logger.ts'
 import { findRuleRefusal, loadConditions } from '../../../registry-client/write-rules.ts'
 import { readSchemaFrame } from '../../../serde/schema-frame.ts'
 import { type Serde, serdes, type Windowed } from '../../streams/index.ts'
+import { createChangeReader } from '../formats/change-events.ts'
 import type { FormatSpec, RegisteredSchema, RowReader, RowWriter } from '../formats/format.ts'
 import { createRowReader, createRowWriter, createSchema, FORMATS, inferColumns } from '../formats/formats.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { isSameType, type Row, type SqlField } from '../types/sql-type.ts'
-import { type DataSource, formatSpecOf, type KeyWindow, type Part } from './data-source.ts'
+import { type DataSource, formatSpecOf, type KeyWindow, type Part, readsChangeEvents } from './data-source.ts'
 import type { Properties } from './plan-context.ts'
 import { SchemaCache, type SchemaRegistryAccess } from './schema-access.ts'
 
@@ -48,10 +49,17 @@ export function createSourceSerde(
   },
 ): Serde<Row | null> {
   const spec = formatSpecOf(source, part)
-  if (spec.columns.length === 0)
+  if (spec.columns.length === 0 && (part === 'key' || !readsChangeEvents(source)))
     return { serialize: () => null, deserialize: () => (part === 'key' ? null : NO_COLUMNS) }
-  if (FORMATS[spec.format].schemaType === null) return createPlainSerde(spec, neededColumns)
   const cache = new SchemaCache(registry)
+  if (readsChangeEvents(source))
+    return {
+      // Only tests and dry runs write the rows of a captured table.
+      ...createPlainSerde({ ...spec, format: 'CONNECT_JSON' }),
+      deserialize: createChangeReader({ ...spec, format: 'CONNECT_JSON' }, { findSchema: cache.find }),
+      prepare: (batch) => cache.load(batch),
+    }
+  if (FORMATS[spec.format].schemaType === null) return createPlainSerde(spec, neededColumns)
   let read: RowReader | undefined
   let write: RowWriter | undefined
   return {
@@ -96,8 +104,18 @@ export function withWindow(inner: Serde<Row | null>, window: KeyWindow | null): 
   return window.type === 'SESSION' ? serdes.sessionWindowed(inner) : serdes.timeWindowed(inner, window.sizeMs)
 }
 
-/** Returns the serde for keys in stores and internal topics. A single column that is null counts as no key. */
-export function createStateKeySerde(columns: readonly SqlField[]): Serde<Row | null> {
+/** Returns the serde for keys in stores and internal topics. A single column that is null counts as no key, unless `keepsNull` is set. */
+export function createStateKeySerde(
+  columns: readonly SqlField[],
+  { keepsNull }: { readonly keepsNull?: boolean | undefined } = {},
+): Serde<Row | null> {
+  if (keepsNull) {
+    const inner = serdes.structured<Row | null>()
+    return {
+      deserialize: (bytes) => inner.deserialize(bytes),
+      serialize: (row) => row && inner.serialize(row),
+    }
+  }
   const kind = columns.length === 1 ? columns[0]?.type.kind : undefined
   if (kind === 'STRING' || kind === 'INTEGER' || kind === 'BIGINT')
     return createPlainSerde({ format: 'KAFKA', columns, isKey: true, isUnwrapped: true })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { StreamsError } from '../../streams/index.ts'
 import { runTestScript } from '../engine/run-test-script.ts'
-import { stopsQuery } from './stops-query.ts'
+import { LENIENT_RULES, stopsQuery } from './stops-query.ts'
 
 const MAX_INT = '2147483647'
 const MAX_BIGINT = '9223372036854775807'
@@ -92,6 +92,35 @@ it.each([
   ['serialize', 'invalid-value', true],
 ] as const)('decides for an aggregation whether the stage %s with %s stops it', (stage, code, stops) => {
   const failure = { stage, error: new StreamsError(code, 'refused') }
-  expect(stopsQuery(failure, { hasAggregation: true })).toBe(stops)
-  expect(stopsQuery(failure, { hasAggregation: false })).toBe(false)
+  expect(stopsQuery(failure, { ...LENIENT_RULES, needsEveryResult: true })).toBe(stops)
+  expect(stopsQuery(failure, LENIENT_RULES)).toBe(false)
+})
+
+describe('a record that a total cannot use', () => {
+  const DAY_MS = 86_400_000
+  async function run({ settings = '', window = '', times = [] as (number | null)[], type = 'BIGINT' }) {
+    const [result] = await runTestScript(`--@test: skips
+      ${settings}
+      CREATE STREAM raw (k STRING KEY, ms ${type}) WITH (KAFKA_TOPIC = 's', VALUE_FORMAT = 'JSON');
+      CREATE STREAM s (k STRING KEY, ms BIGINT) WITH (KAFKA_TOPIC = 's', VALUE_FORMAT = 'JSON', TIMESTAMP = 'ms');
+      CREATE TABLE r AS SELECT k, COUNT(*) AS n FROM s ${window} GROUP BY k;
+      ${times.map((time) => `INSERT INTO raw VALUES ('a', ${type === 'STRING' ? "'soon'" : time});`).join('\n')}`)
+    return result?.failure
+  }
+  const hourly = (options = '') => `WINDOW TUMBLING (SIZE 1 HOUR${options})`
+
+  it.each([
+    ['cannot be decoded', { type: 'STRING', times: [1] }, 'soon'],
+    ['has no time', { times: [null] }, 'is null'],
+    ['has a time before 1970', { times: [-1] }, 'before 1970'],
+    ['is late', { window: hourly(), times: [3 * DAY_MS, 1] }, 'window has closed'],
+  ])('stops the query if it %s, unless the user follows the advice', async (_name, options, cause) => {
+    const failure = await run(options)
+    expect(failure).toContain(cause)
+    expect(await run({ ...options, settings: /SET .*?;/.exec(failure ?? '')?.[0] ?? '' })).toBeNull()
+  })
+
+  it('is left out if it is later than a GRACE PERIOD that the statement names', async () => {
+    expect(await run({ window: hourly(', GRACE PERIOD 1 HOUR'), times: [3 * DAY_MS, 1] })).toBeNull()
+  })
 })

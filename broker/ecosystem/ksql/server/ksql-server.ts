@@ -9,6 +9,7 @@ import type { Runtime } from '../../../base/runtime.ts'
 import { MIB } from '../../../base/units.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import { ServiceClient } from '../../../http/service-client.ts'
+import { refuseCapturedTarget } from '../engine/captured-source.ts'
 import {
   type Command,
   type EngineEnvironment,
@@ -206,11 +207,11 @@ export class KsqlServer {
     this.#appliedCount = (this.#appliedCount ?? 0) + 1
   }
 
-  async #sampleTopic(name: string) {
+  async #sampleTopic(name: string, recordCount: number | undefined) {
     const controller = new AbortController()
     const cancel = this.parts.runtime.clock.after(SAMPLE_TIMEOUT_MS, () => controller.abort())
     try {
-      return await sampleTopic(this, name, controller.signal)
+      return await sampleTopic(this, name, { signal: controller.signal, recordCount })
     } catch (error) {
       if (error instanceof AssertionError) throw error
       return [] // a stream can be declared on a topic that is missing, or that cannot be read at the moment
@@ -237,7 +238,7 @@ export class KsqlServer {
         (name === this.logTopic
           ? { partitionCount: 1, replicationFactor: await topics.defaultReplicationFactor() }
           : null),
-      sampleTopic: (name) => this.#sampleTopic(name),
+      sampleTopic: (name, recordCount) => this.#sampleTopic(name, recordCount),
       createTopic: (topic) => topics.create(topic),
       configureTopic: (name, configs) => topics.configure(name, configs),
       readRetentionMs: (name) => topics.readRetentionMs(name),
@@ -246,7 +247,11 @@ export class KsqlServer {
         await topics.delete(name)
         for (const subject of subjects) await registry.deleteSubject(subject)
       },
-      produce: (record) => topics.produce(record),
+      produce: async (record) => {
+        for (const source of this.engine.catalog.sources.values())
+          if (source.topic === record.topic) refuseCapturedTarget(source)
+        await topics.produce(record)
+      },
       registry,
       storeCommand: (command) => this.#storeCommand(command),
       startQuery: async (query) => {

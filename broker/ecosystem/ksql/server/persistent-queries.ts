@@ -9,7 +9,7 @@ import { QueryMap } from '../debug/query-map.ts'
 import { QueryWatch, SAMPLE_INTERVAL_MS } from '../debug/query-watch.ts'
 import type { StopReason } from '../engine/engine-environment.ts'
 import type { CatalogReader, PersistentQuery } from '../engine/index.ts'
-import { stopsQuery } from '../plan/stops-query.ts'
+import { refuseDrop, stopsQuery } from '../plan/stops-query.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { describeOrderLimits } from './order-limits.ts'
 import type { ProcessingLog } from './processing-log.ts'
@@ -104,11 +104,12 @@ export class PersistentQueries {
         onDrop: (drop) => {
           watch?.onDrop(drop)
           log?.writeDrop(query.id, drop)
+          if (plan !== null) refuseDrop(drop, plan.stopRules)
         },
         onRecordError: (error) => {
           errors.add(error)
           log?.write(query.id, error)
-          return plan !== null && stopsQuery(error, plan) ? 'fail' : 'continue'
+          return plan !== null && stopsQuery(error, plan.stopRules) ? 'fail' : 'continue'
         },
       })
     const runner =

@@ -1,6 +1,7 @@
 /** Says why the result of a query can be incomplete, in the words of streaming SQL. */
 import type { RunMetrics, StreamsError } from '../../streams/index.ts'
 import { REPARTITION_SETTING } from '../plan/plan-source.ts'
+import { KsqlError } from '../types/ksql-error.ts'
 import { ORDER_WAIT_SETTING } from './query-settings.ts'
 
 /** Counts start when the query does. */
@@ -36,6 +37,8 @@ export function hasMisplacedKeys(metrics: RunMetrics | null): boolean {
 
 /** Says why a persistent query has failed, with advice in the terms of streaming SQL. */
 export function describeFailure(error: StreamsError | null | undefined): string | undefined {
+  if (error?.cause instanceof KsqlError && error.cause.code === 'advised')
+    return `${error.message} To change a query or its settings, use CREATE OR REPLACE.`
   if (error?.code === 'record-failed')
     return (
       `${error.message.replace(/\.$/, '')}. The query has stopped, because its result would be wrong. ` +

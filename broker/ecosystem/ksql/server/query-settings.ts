@@ -2,13 +2,17 @@
 import type { RunOptions } from '../../streams/index.ts'
 import type { Properties } from '../engine/index.ts'
 import { suggestName } from '../language/suggest-name.ts'
+import { COUNT_CHANGES_SETTING } from '../plan/count-rows-once.ts'
 import { REPARTITION_SETTING } from '../plan/plan-source.ts'
+import { SKIP_SETTING } from '../plan/stops-query.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
 /** Each setting with its values. The first is the default. */
 const CHOICES = {
   'auto.offset.reset': ['latest', 'earliest'],
   'processing.guarantee': ['exactly_once_v2', 'exactly_once', 'at_least_once'],
+  [SKIP_SETTING]: ['false', 'true'],
+  [COUNT_CHANGES_SETTING]: ['false', 'true'],
 } as const
 
 /** How long a record waits for a partition that is being filled with history. */

@@ -16,12 +16,15 @@ interface WithClient {
 export async function sampleTopic(
   server: WithClient,
   topic: string,
-  signal: AbortSignal,
+  {
+    signal,
+    recordCount = SAMPLE_RECORDS,
+  }: { readonly signal: AbortSignal; readonly recordCount?: number | undefined },
 ): Promise<ConsumerRecord[]> {
   const ranges = (await findRanges(server, topic))
     .filter(({ from, to }) => to > from)
     .slice(0, SAMPLE_PARTITIONS)
-  const count = Math.ceil(SAMPLE_RECORDS / ranges.length)
+  const count = Math.ceil(recordCount / ranges.length)
   const consumer = server.parts.client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
   const records: ConsumerRecord[] = []
   try {
@@ -29,7 +32,7 @@ export async function sampleTopic(
       ranges.map(({ partition, from, to }) => ({ topic, partition, offset: Math.max(from, to - count) })),
     )
     const hasMore = () => ranges.some(({ partition, to }) => (consumer.position(topic, partition) ?? 0) < to)
-    while (records.length < SAMPLE_RECORDS && hasMore()) {
+    while (records.length < recordCount && hasMore()) {
       const polled = await consumer.poll({ maxWaitMs: HEARTBEAT_MS, signal })
       if (polled.length === 0 && records.length > 0) break
       records.push(

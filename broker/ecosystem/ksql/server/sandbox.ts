@@ -15,7 +15,7 @@ export function createSandbox(real: EngineEnvironment): EngineEnvironment {
   return {
     ...real,
     describeTopic: async (name) => (topics.has(name) ? (topics.get(name) ?? null) : real.describeTopic(name)),
-    sampleTopic: async (name) => (topics.has(name) ? [] : real.sampleTopic(name)),
+    sampleTopic: async (name, recordCount) => (topics.has(name) ? [] : real.sampleTopic(name, recordCount)),
     createTopic: async ({ name, partitionCount, replicationFactor }) =>
       void topics.set(name, { partitionCount, replicationFactor: replicationFactor ?? 1 }),
     deleteTopic: async (name, deletedSubjects) => {

@@ -6,7 +6,7 @@ import { QueryMap } from '../debug/query-map.ts'
 import { findOpenWindows } from '../debug/state-rows.ts'
 import type { TopologyPlan } from '../engine/index.ts'
 import type { Query } from '../language/ast.ts'
-import { stopsQuery } from '../plan/stops-query.ts'
+import { refuseDrop, stopsQuery } from '../plan/stops-query.ts'
 import type { KsqlServer } from './ksql-server.ts'
 import { ErrorTally } from './processing-log.ts'
 import { describeLosses, toNotices } from './query-notices.ts'
@@ -61,9 +61,10 @@ export async function runTopology(
         ...((stopsAtEnd || awaitsLog) && { startAt: 'earliest' }),
         maxStateBytes: server.maxStateBytes,
         transient: { stopsAtEnd, waitForReader: () => waiting.whenRoom() },
+        onDrop: (drop) => refuseDrop(drop, plan.stopRules),
         onRecordError: (error) => {
           errors.add(error)
-          return stopsQuery(error, plan) ? 'fail' : 'continue'
+          return stopsQuery(error, plan.stopRules) ? 'fail' : 'continue'
         },
       }),
   )

@@ -4,8 +4,9 @@ export interface Span {
   readonly end: number
 }
 
-/** `overflow` stops every query. `wrong-total` is the error of an aggregate function or its input, and stops the query too. */
-type KsqlErrorCode = 'exists' | 'unknown-function' | 'overflow' | 'wrong-total'
+/** `overflow` stops every query. `wrong-total` is the error of an aggregate function or its input, and stops the query too.
+ * So does `advised`, whose message says how to continue. */
+type KsqlErrorCode = 'exists' | 'unknown-function' | 'overflow' | 'wrong-total' | 'advised'
 
 /** A mistake in a statement or in a record. The message is a sentence for the user. */
 export class KsqlError extends Error {

@@ -2,18 +2,21 @@
 import { type Int64, toInt64 } from '../../../base/int64.ts'
 import type { TimeType } from '../../../serde/avro/logical-time.ts'
 import { KsqlError } from './ksql-error.ts'
-import { isTimeKind } from './time-text.ts'
+import { isTimeKind, type TimeKind } from './time-text.ts'
 
 const DAY_MS = 86_400_000n
 const MAX_INT64 = 2n ** 63n - 1n
 const UNITS_PER_MS: Readonly<Record<number, bigint>> = { 6: 1_000n, 9: 1_000_000n }
 
-const kindOf = ({ kind }: TimeType) => (kind === 'date' ? 'DATE' : kind === 'time' ? 'TIME' : 'TIMESTAMP')
+/** Returns the SQL type for a date or time of a schema. */
+export function timeKindOf({ kind }: TimeType): TimeKind {
+  return kind === 'date' ? 'DATE' : kind === 'time' ? 'TIME' : 'TIMESTAMP'
+}
 
 /** Returns null unless `kind` is a date or time. Digits below a millisecond are cut off, as is the time for a DATE. */
 export function createTimeReader(from: TimeType, kind: string): ((value: Int64) => Int64) | null {
   if (!isTimeKind(kind)) return null
-  const fromKind = kindOf(from)
+  const fromKind = timeKindOf(from)
   if (fromKind !== kind && (fromKind === 'TIME' || kind === 'TIME')) return () => refuse(fromKind, kind)
   const factor = fromKind === 'DATE' && kind !== 'DATE' ? DAY_MS : 1n
   const divisor =
@@ -27,7 +30,7 @@ export function createTimeReader(from: TimeType, kind: string): ((value: Int64) 
 
 /** Returns null if the schema's type cannot hold a value of `kind`. The function throws KsqlError beyond its range. */
 export function createTimeWriter(kind: string, to: TimeType): ((value: Int64) => Int64) | null {
-  if (kindOf(to) !== kind) return null
+  if (timeKindOf(to) !== kind) return null
   const factor = UNITS_PER_MS[to.fractionDigits]
   if (factor === undefined) return (value) => value
   return (value) => {

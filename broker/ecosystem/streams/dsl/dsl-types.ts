@@ -16,8 +16,10 @@ import type {
   StepOptions,
   StreamJoinOptions,
   SuppressOptions,
+  TableJoinOptions,
   TableOptions,
   TimeWindows,
+  ToTableOptions,
   WindowedOptions,
 } from './options.ts'
 import type { ProcessOptions, ProcessorFactory } from './processor-types.ts'
@@ -78,7 +80,7 @@ export interface KStream<K, V> {
   /** Sends the records through the topic `APP-NAME-repartition`. */
   repartition(options?: RepartitionOptions<K, V>): KStream<K, V>
   to(topic: string, options?: SinkOptions<K, V>): void
-  toTable(options?: TableOptions<K, V>): KTable<K, V>
+  toTable(options?: ToTableOptions<K, V>): KTable<K, V>
   groupByKey(options?: RepartitionOptions<K, V>): GroupedStream<K, V>
   groupBy<L>(selector: Mapper<K, V, Sync<L> | null>, options?: RepartitionOptions<L, V>): GroupedStream<L, V>
   join<W, R>(
@@ -99,7 +101,7 @@ export interface KStream<K, V> {
   joinTable<W, R>(
     table: KTable<K, W>,
     joiner: Joiner<K, V, W, Sync<R>>,
-    options?: StateOptions<K, V>,
+    options?: TableJoinOptions<K, V>,
   ): KStream<K, R>
   leftJoinTable<W, R>(
     table: KTable<K, W>,

@@ -16,7 +16,14 @@ import { planForeignKeyJoin } from './foreign-key-join.ts'
 import { internalSerde, invalidTopology, outputSerde, requireInteger } from './graph.ts'
 import type * as Options from './options.ts'
 import type { ProcessOptions, ProcessorFactory } from './processor-types.ts'
-import { joinWithTable, partitionByKey, planStreamJoin, repartition, type StreamPlan } from './stream-plan.ts'
+import {
+  joinWithTable,
+  partitionByKey,
+  planStreamJoin,
+  planTableLookup,
+  repartition,
+  type StreamPlan,
+} from './stream-plan.ts'
 import { planSuppress } from './suppress.ts'
 import { refusePromise, synchronous } from './synchronous.ts'
 import { lookUpInStore, planSourceTable, type TablePlan } from './table-plan.ts'
@@ -32,6 +39,7 @@ type StepOptions = Options.StepOptions
 type StateOptions = Options.RepartitionOptions<unknown, unknown>
 type TableOptions = Options.WindowedOptions<unknown, unknown>
 type StreamJoinOptions = Options.StreamJoinOptions<unknown, unknown, unknown>
+type TableJoinOptions = Options.TableJoinOptions<unknown, unknown>
 type GlobalJoinOptions = Options.GlobalJoinOptions<unknown, unknown, unknown>
 type ForeignKeyOptions = Options.ForeignKeyJoinOptions<unknown, unknown, unknown, unknown>
 /** Makes the compiler check that a class has every method of an interface. */
@@ -202,7 +210,7 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
     })
   }
 
-  toTable(options: TableOptions = {}): Table {
+  toTable(options: Options.ToTableOptions<unknown, unknown> = {}): Table {
     const label = this.#label('table', options)
     const { graph, node, key, value } = partitionByKey(this.#plan, label, options)
     return new Table(
@@ -212,6 +220,8 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
         value,
         store: options.store,
         storeValue: options.value,
+        hasSnapshot: options.hasSnapshot,
+        complete: options.complete,
       }),
     )
   }
@@ -251,7 +261,7 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
     )
   }
 
-  joinTable(table: Table, joiner: Joiner, options: StateOptions = {}): Stream {
+  joinTable(table: Table, joiner: Joiner, options: TableJoinOptions = {}): Stream {
     return this.#joinTable(table.plan, { joiner: synchronous(joiner), isLeftJoin: false }, options)
   }
 
@@ -300,19 +310,9 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
   #joinTable(
     table: TablePlan,
     join: { readonly joiner: Joiner; readonly isLeftJoin: boolean },
-    options: StateOptions,
+    options: TableJoinOptions,
   ): Stream {
-    const label = this.#label('table-lookup', options)
-    const stream = partitionByKey({ ...this.#plan, key: this.#plan.key ?? table.key }, label, options)
-    const createLookup = table.prepareLookup()
-    table.keepHistory?.()
-    const node = stream.graph.add(label, {
-      inputs: [stream.node],
-      reads: [table.node],
-      isJoin: true,
-      create: (step) => joinWithTable(step, createLookup(step), { ...join, lookupKey: (key) => key }),
-    })
-    return new Stream({ ...stream, node, ...NEW_VALUE })
+    return new Stream(planTableLookup([this.#plan, table], join, options))
   }
 
   #joinGlobal(

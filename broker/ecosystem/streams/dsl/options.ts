@@ -38,6 +38,20 @@ export interface TableOptions<K, V> extends StateOptions<K, V> {
   readonly isCommutative?: boolean
 }
 
+/** The options of `toTable`. */
+export interface ToTableOptions<K, V> extends TableOptions<K, V> {
+  /** The rows existed before they were written, so a lookup finds the first row of a key at any earlier time. */
+  readonly hasSnapshot?: boolean
+  /** Returns the row for an update that can lack some of its fields. It needs `store`. */
+  readonly complete?: (update: V, readRow: () => V | null) => V
+}
+
+/** The options of `joinTable`. */
+export interface TableJoinOptions<K, V> extends StateOptions<K, V> {
+  /** Keeps a record without a row until its key gets one. The table must come from `toTable`. */
+  readonly waitsForRow?: boolean
+}
+
 /** Returns the time of a record. A negative time drops the record; so does an error, if the error handler agrees. */
 export type TimestampExtractor<K, V> = (key: K, value: V, record: RecordContext) => number
 
@@ -48,6 +62,8 @@ export interface SourceOptions<K, V> extends StepOptions {
   readonly timestamp?: TimestampExtractor<K, V>
   /** Where to start without a committed offset. Default: the application's `startAt`. */
   readonly startAt?: 'earliest' | 'latest'
+  /** The topic starts with the snapshot of a database table. While the snapshot is being written, other topics wait for it. */
+  readonly hasSnapshot?: boolean
 }
 
 /** How to read a topic as a table. The table gets a store if `store` is set, or if a later step needs one. */

@@ -1,15 +1,16 @@
 /** A stream while the topology is built, and the joins that start from a stream. */
 
 import { DAY_MS } from '../../../base/units.ts'
+import { holdForRow } from '../operators/hold-for-row.ts'
 import { type JoinSideSpec, joinStreams } from '../operators/stream-join.ts'
 import type { Serde } from '../serdes/serde.ts'
 import { serdes } from '../serdes/serdes.ts'
-import type { Receiver, Step, StepLabel } from '../task/step.ts'
+import type { Receiver, Step, StepLabel, StepRecord } from '../task/step.ts'
 import type { StepNode } from '../task/step-node.ts'
 import type { Joiner } from './dsl-types.ts'
 import { type Graph, internalSerde, invalidTopology, requireInteger } from './graph.ts'
-import type { RepartitionOptions, StreamJoinOptions } from './options.ts'
-import type { Lookup } from './table-plan.ts'
+import type { RepartitionOptions, StreamJoinOptions, TableJoinOptions } from './options.ts'
+import type { Lookup, TablePlan } from './table-plan.ts'
 import type { JoinType } from './table-steps.ts'
 
 /** A stream in a graph. The serdes are null if unknown. */
@@ -101,6 +102,39 @@ export function planStreamJoin(
   return { graph, node, key, value: null, isKeyChanged: false }
 }
 
+/** Joins a stream with a table. */
+export function planTableLookup(
+  [input, table]: readonly [StreamPlan, TablePlan],
+  join: { readonly joiner: Joiner<unknown, unknown, unknown, unknown>; readonly isLeftJoin: boolean },
+  options: TableJoinOptions<unknown, unknown>,
+): StreamPlan {
+  const { graph } = input
+  const label = graph.label('table-lookup', options)
+  const stream = partitionByKey({ ...input, key: input.key ?? table.key }, label, options)
+  const createLookup = table.prepareLookup()
+  table.keepHistory?.()
+  const [rows, history] = table.node.stores
+  if (options.waitsForRow && history === undefined)
+    throw invalidTopology('A record can wait only for the row of a table that is read from records')
+  const value = internalSerde(options.value, stream.value)
+  const waiting = options.waitsForRow
+    ? graph.store({ name: `${label.name}-waiting`, kind: 'buffer', key: table.key, value })
+    : undefined
+  const node = graph.add(label, {
+    inputs: [stream.node],
+    reads: [table.node],
+    stores: waiting === undefined ? [] : [waiting],
+    isJoin: true,
+    create: (step) =>
+      joinWithTable(step, createLookup(step), {
+        ...join,
+        lookupKey: (key) => key,
+        hold: waiting && rows && holdForRow(step, { waiting, rows, joiner: join.joiner }),
+      }),
+  })
+  return { ...stream, node, value: null }
+}
+
 /** Joins each record with the row that a table had at its time. A left join also passes records with a null key. */
 export function joinWithTable(
   step: Step,
@@ -109,16 +143,24 @@ export function joinWithTable(
     readonly isLeftJoin: boolean
     readonly lookupKey: (key: unknown, value: unknown) => unknown
     readonly joiner: Joiner<unknown, unknown, unknown, unknown>
+    /** Takes the records of an inner join that find no row. */
+    readonly hold?: ((record: StepRecord) => void) | undefined
   },
 ): Receiver {
-  const { isLeftJoin, lookupKey, joiner } = options
+  const { isLeftJoin, lookupKey, joiner, hold } = options
   return (key, value, timestampMs) => {
     if (value === null) return step.drop({ type: 'null-value' }, { key, value, timestampMs })
     const tableKey = lookupKey(key, value) ?? null
     const { counts } = step
     const { newerRowCount } = counts
     step.lookupMs = timestampMs
-    const row = tableKey === null ? null : lookUp(tableKey)
+    let row = tableKey === null ? null : lookUp(tableKey)
+    if (row === null && tableKey !== null && hold !== undefined) {
+      // The row that the record would wait for can have been read ahead.
+      step.lookupMs = Number.POSITIVE_INFINITY
+      row = lookUp(tableKey)
+      if (row === null) return hold({ key, value, timestampMs })
+    }
     if (row !== null && row.timestampMs > timestampMs) counts.newerRowCount = newerRowCount + 1
     if (row === null && !isLeftJoin)
       return step.drop({ type: tableKey === null ? 'null-key' : 'no-match' }, { key, value, timestampMs })

@@ -81,6 +81,7 @@ export class StreamsBuilder {
       // The extractor receives what the serdes produce.
       timestamp: (options.timestamp && synchronous(options.timestamp)) as SourceSpec['timestamp'],
       startAt: options.startAt,
+      hasSnapshot: options.hasSnapshot,
     }
   }
 }

@@ -10,7 +10,7 @@ import { TableHistory } from '../state/table-history.ts'
 import type { Receiver, Step, StepLabel } from '../task/step.ts'
 import type { StepNode } from '../task/step-node.ts'
 import { type Graph, internalSerde } from './graph.ts'
-import type { TableOptions } from './options.ts'
+import type { TableOptions, ToTableOptions } from './options.ts'
 
 /** Returns the row of a key, or null. It is the current one unless the step has set `lookupMs`. */
 export type Lookup = (key: unknown) => { readonly value: unknown; readonly timestampMs: number } | null
@@ -30,6 +30,11 @@ export interface TablePlan {
   prepareLookup(): (step: Step) => Lookup
   /** Lets lookups see older rows. An aggregation, and a derived table with a store, keep none. */
   readonly keepHistory?: (() => void) | undefined
+}
+
+/** What `toTable` knows about its rows. */
+type RowOptions = {
+  readonly [Name in 'hasSnapshot' | 'complete']?: ToTableOptions<unknown, unknown>[Name] | undefined
 }
 
 /** Returns the lookup in a key-value store. */
@@ -67,16 +72,28 @@ export function lookUpInStore(spec: StoreSpec): (step: Step) => Lookup {
 }
 
 /** Returns the receiver that writes a table's updates to its key-value store and emits them. */
-export function writeToStore(step: Step, writer: TableWriter): Receiver {
+export function writeToStore(
+  step: Step,
+  writer: TableWriter,
+  { hasSnapshot, complete }: RowOptions = {},
+): Receiver {
   const { store } = writer
   const history = step.context.histories.get(store.spec)
-  return (key, value, timestampMs) => {
+  return (key, update, timestampMs) => {
     const id = toId(store.spec.key, key)
-    if (id === null) return step.drop({ type: 'null-key' }, { key, value, timestampMs })
+    if (id === null) return step.drop({ type: 'null-key' }, { key, value: update, timestampMs })
     const entry = store.locate(id)
-    if (history?.wasLookedUp(id, timestampMs)) step.counts.lateRowCount += 1
-    history?.add(entry, timestampMs)
-    writer.put(entry, { key, value, timestampMs })
+    const value =
+      complete === undefined || update === null ? update : complete(update, () => store.readForUpdate(entry))
+    if (history === undefined) return writer.put(entry, { key, value, timestampMs })
+    const isNew = entry.value === null && value !== null
+    const isFirst = hasSnapshot === true && isNew && !history.has(id)
+    const isAwaited = isNew && history.newRowListeners.length > 0
+    if (!isAwaited && history.wasLookedUp(id, timestampMs)) step.counts.lateRowCount += 1
+    // A first row replaces nothing, so it takes no room in the history, and a snapshot of any size is read ahead.
+    if (!isFirst) history.add(entry, timestampMs)
+    writer.put(entry, { key, value, timestampMs: isFirst ? 0 : timestampMs })
+    if (isAwaited) for (const listener of history.newRowListeners) listener(id, { key, value })
   }
 }
 
@@ -84,7 +101,7 @@ export function writeToStore(step: Step, writer: TableWriter): Receiver {
 export function planSourceTable(
   graph: Graph,
   label: StepLabel,
-  options: {
+  options: RowOptions & {
     readonly input: StepNode
     readonly key: Serde<unknown> | null
     readonly value: Serde<unknown> | null
@@ -100,7 +117,8 @@ export function planSourceTable(
       const [store, history] = node.stores
       if (store !== undefined && history !== undefined && !step.context.host.followsJava)
         step.context.histories.set(store, new TableHistory(step.store(store), step.store(history)))
-      if (store !== undefined) return writeToStore(step, new TableWriter(step, { store, sendsOldValues }))
+      if (store !== undefined)
+        return writeToStore(step, new TableWriter(step, { store, sendsOldValues }), options)
       return (rowKey, value, timestampMs) => {
         if (rowKey === null) step.drop({ type: 'null-key' }, { key: rowKey, value, timestampMs })
         else step.forward(rowKey, value, timestampMs, null)

@@ -5,6 +5,11 @@ import { addToHistory } from './history.ts'
 const REPLAY_SPEED = 2
 const REPLAY_MARGIN_MS = 1_000
 const MAX_SAMPLE_AGE_MS = 5_000
+/** A partition with a snapshot is being loaded while it grows by at least this many records in a step, and at this rate. */
+const LOAD_RECORDS = 50
+const LOAD_RECORDS_PER_MS = 0.2
+/** The longest pause between two batches of a snapshot. */
+const LOAD_PAUSE_MS = 2_000
 
 /** When the records of one partition were first seen. All times are monotonic. */
 export class Arrivals {
@@ -14,11 +19,16 @@ export class Arrivals {
   #jumpedAtMs = NEVER
   #isGivenUp = false
 
-  constructor(maxIdleMs: number) {
+  /** Null if the partition has no snapshot, or if its load is over. */
+  #load: { readonly offset: number; readonly atMs: number; readonly grewAtMs: number } | 'unseen' | null
+
+  constructor(maxIdleMs: number, hasSnapshot = false) {
     this.#maxIdleMs = maxIdleMs
+    this.#load = hasSnapshot ? 'unseen' : null
   }
 
   noteEnd(offset: number, atMs: number): void {
+    if (this.#load !== null) this.#noteLoad(offset, atMs)
     if (offset > (this.#ends.at(-1)?.offset ?? 0)) addToHistory(this.#ends, { offset, atMs }, this.#maxIdleMs)
   }
 
@@ -45,7 +55,22 @@ export class Arrivals {
     return this.#isGivenUp
   }
 
+  #noteLoad(offset: number, atMs: number): void {
+    const load = this.#load
+    if (load === null || load === 'unseen') {
+      this.#load = { offset, atMs, grewAtMs: NEVER }
+      return
+    }
+    const count = offset - load.offset
+    const elapsedMs = atMs - load.atMs
+    if (count >= Math.max(LOAD_RECORDS, elapsedMs * LOAD_RECORDS_PER_MS))
+      this.#load = { offset, atMs, grewAtMs: atMs }
+    else if (elapsedMs > LOAD_PAUSE_MS) this.#load = offset === 0 ? 'unseen' : null
+  }
+
   #isFilling(atMs: number): boolean {
+    if (this.#load !== null && this.#load !== 'unseen' && atMs < this.#load.grewAtMs + LOAD_PAUSE_MS)
+      return true
     return atMs < Math.min(this.#jumpedAtMs, this.#ends.at(-1)?.atMs ?? NEVER) + this.#maxIdleMs
   }
 }

@@ -224,9 +224,16 @@ export class ProgressSurvey {
     return topics.flatMap((topic) => this.#plan.partitionsOf(topic))
   }
 
+  #createArrivals({ topic }: TopicPartition): Arrivals {
+    const hasSnapshot = this.#run.layout.nodes.some(
+      ({ source }) => source?.hasSnapshot && source.topics.some(({ name }) => name === topic),
+    )
+    return new Arrivals(this.#run.maxIdleMs, hasSnapshot)
+  }
+
   #stateOf(partition: TopicPartition) {
     const key = partitionKey(partition)
-    const state = this.#partitions.get(key) ?? { arrivals: new Arrivals(this.#run.maxIdleMs), findings: [] }
+    const state = this.#partitions.get(key) ?? { arrivals: this.#createArrivals(partition), findings: [] }
     this.#partitions.set(key, state)
     return state
   }

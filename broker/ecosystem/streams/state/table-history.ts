@@ -20,6 +20,11 @@ const HEADER_BYTES = 9
 export class TableHistory {
   /** Before this time, updates may be missing. */
   completeFromMs = -1
+  /** Called when a key without a row gets one, by the joins whose records wait for that. */
+  readonly newRowListeners: ((
+    id: string,
+    row: { readonly key: unknown; readonly value: unknown },
+  ) => void)[] = []
   readonly #table: StateStore
   readonly #store: StateStore
   readonly #ahead = createMinHeap<Entry>(isEarlier)
@@ -39,6 +44,11 @@ export class TableHistory {
   /** A further update may be read once the lookups have reached this time. */
   get roomFromMs(): number {
     return this.#ahead.length < HISTORY_ROWS ? -1 : (this.#ahead.peek()?.timeMs ?? -1)
+  }
+
+  /** True if an earlier row of this key is known. */
+  has(id: string): boolean {
+    return this.#store.index.series(id).length > 0
   }
 
   /** Keeps a row that is about to be replaced. An update hides all earlier ones of its key that have a later time. */

@@ -12,6 +12,7 @@ export interface SourceSpec {
   readonly value: Deserializer<unknown>
   readonly timestamp?: TimestampExtractor<unknown, unknown> | undefined
   readonly startAt?: 'earliest' | 'latest' | undefined
+  readonly hasSnapshot?: boolean | undefined
   readonly isGlobal?: boolean
 }
 

@@ -14,6 +14,7 @@ import {
   type StructSchema,
   type Value,
 } from '../../../../serde/model/schema.ts'
+import { isPlaceholder } from '../../../../serde/model/unavailable-values.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { Decimal } from '../../../../serde/values/decimal.ts'
 import { JAVA_DIFFERENCES, replacesNullOnJava } from '../../checks/java-differences.ts'
@@ -24,7 +25,6 @@ import { CaptureProblems } from './capture-problems.ts'
 import { adjustName, createNameFilter, findCustomKey, isSignalTable } from './capture-settings.ts'
 import { type MaskedColumn, readMaskRules } from './column-masks.ts'
 import { semanticSchema } from './column-types.ts'
-import { isPlaceholder } from './unavailable-values.ts'
 
 const MAX_REMEMBERED_TOPICS = 10_000
 const INT64: Schema = { type: 'int64' }

@@ -10,9 +10,9 @@ import {
   Struct,
   type Value,
 } from '../../../../serde/model/schema.ts'
+import { isPlaceholder } from '../../../../serde/model/unavailable-values.ts'
 import type { TimeZone } from '../../../../serde/values/time-zone.ts'
 import type { SinkRecord } from '../../plugin.ts'
-import { isPlaceholder } from '../debezium/unavailable-values.ts'
 
 const COORDINATE_NAMES = ['__connect_topic', '__connect_partition', '__connect_offset']
 const COORDINATE_SCHEMAS: readonly Schema[] = [STRING_SCHEMA, { type: 'int32' }, { type: 'int64' }]

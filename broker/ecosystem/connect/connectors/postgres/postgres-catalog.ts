@@ -1,11 +1,11 @@
 /** Describes tables from PostgreSQL's catalog, for the snapshot and for the relations of the replication stream. */
 
 import type { Value } from '../../../../serde/model/schema.ts'
+import { toPlaceholder, withPlaceholder } from '../../../../serde/model/unavailable-values.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter, isSignalTable } from '../debezium/capture-settings.ts'
 import type { ChangeEvents, EventTable, TableColumn } from '../debezium/change-events.ts'
 import type { ColumnType } from '../debezium/column-types.ts'
-import { toPlaceholder, withPlaceholder } from '../debezium/unavailable-values.ts'
 import { type PostgresSession, quoteIdentifier } from './postgres-client.ts'
 import { mapPostgresType, type PostgresType } from './postgres-types.ts'
 

@@ -4,8 +4,8 @@ import {
   UNAVAILABLE_PARAMETER,
   UNAVAILABLE_UUID,
   UNAVAILABLE_VALUE,
-} from '../../../../base/unavailable-value.ts'
-import { isArray, isMap, type Schema, type Value } from '../../../../serde/model/schema.ts'
+} from '../../base/unavailable-value.ts'
+import { isArray, isMap, type Schema, type Value } from './schema.ts'
 
 const DEFAULT_TEXTS = listMarkerTexts(UNAVAILABLE_VALUE)
 

@@ -1,0 +1,224 @@
+import { DatabaseSync } from 'node:sqlite'
+import { describe, expect, it } from 'vitest'
+import { describeError } from '../../../base/logger.ts'
+import { SeededRandom } from '../../../base/random.ts'
+import { UNAVAILABLE_VALUE } from '../../../base/unavailable-value.ts'
+import { DAY_MS } from '../../../base/units.ts'
+import { LOGICAL_NAMES, type Schema, Struct, type StructSchema } from '../../../serde/model/schema.ts'
+import { Decimal } from '../../../serde/values/decimal.ts'
+import { formatColumns } from '../plan/plan-persistent-query.ts'
+import { CapturedTables, type CaptureOptions, CONVERTERS } from '../testing/captured-tables.ts'
+
+const id: Schema = { type: 'int32' }
+const number: Schema = { type: 'int32', optional: true }
+const text: Schema = { type: 'string', optional: true }
+const time: Schema = { type: 'int64', name: 'io.debezium.time.MicroTimestamp', optional: true }
+const NUMERIC: StructSchema = {
+  type: 'struct',
+  name: 'io.debezium.data.VariableScaleDecimal',
+  optional: true,
+  fields: [
+    { name: 'scale', schema: id },
+    { name: 'value', schema: { type: 'bytes' } },
+  ],
+}
+const CAPTURES = CONVERTERS.flatMap((converter) => [false, true].map((isFlat) => ({ converter, isFlat })))
+const failureOf = (work: Promise<unknown>) => work.then(() => '', describeError)
+const sorted = (rows: readonly unknown[]) => rows.map((row) => JSON.stringify(row)).sort()
+
+async function captureSales(options: CaptureOptions = {}) {
+  const tables = new CapturedTables(options)
+  const sell = await tables.capture('sale', { id, shop: text, cents: number, sold: time })
+  for (const [key, day] of [
+    [1, 20],
+    [2, 3],
+    [3, 20],
+  ] as const)
+    await sell('r', [key, 'a', key * 10, day * DAY_MS * 1_000])
+  return { tables, sell }
+}
+
+it.each(CAPTURES)('gives the columns their types in the database: %o', async (options) => {
+  const tables = new CapturedTables(options)
+  const parameters = { scale: '2', 'connect.decimal.precision': '10' }
+  const write = await tables.capture('t', {
+    id: { type: 'int64' },
+    price: { type: 'bytes', name: LOGICAL_NAMES.decimal, parameters, optional: true },
+    rate: NUMERIC,
+    day: { type: 'int32', name: 'io.debezium.time.Date', optional: true },
+    local: time,
+    zoned: { type: 'string', name: 'io.debezium.time.ZonedTimestamp', optional: true },
+  })
+  const rate = new Struct(NUMERIC, [12, new Decimal(-5n, 12).toBytes()])
+  await write('r', [2n ** 63n - 1n, new Decimal(1999n, 2), rate, -1, -1_500, '1970-01-01T02:00:00.25+01:00'])
+  await write('r', [2, null, null, null, null, null])
+  await write('r', [3, null, null, null, null, null])
+  await write('d', [3])
+  await tables.run("CREATE TABLE t WITH (KAFKA_TOPIC = 't')")
+  await tables.run('CREATE TABLE r AS SELECT * FROM t')
+  expect(formatColumns(tables.engine.catalog.sources.get('R')?.columns ?? [])).toBe(
+    // The Protobuf schema has no precision.
+    `ID BIGINT, PRICE DECIMAL(${options.converter === 'PROTOBUF' ? 64 : 10}, 2), RATE DECIMAL(50, 12), DAY DATE, LOCAL TIMESTAMP, ZONED TIMESTAMP`,
+  )
+  expect(await tables.rowsOf('R')).toEqual([
+    [2n ** 63n - 1n, 1999n, -5n, -1, -2, 3_600_250],
+    [2, null, null, null, null, null],
+  ])
+  expect(tables.cluster.commands.map(({ version }) => version)).toEqual([3, 3])
+})
+
+it.each(CAPTURES.map((options, seed) => ({ seed, ...options })))(
+  'equals SQLite on a generated history: %o',
+  async ({ seed, ...options }) => {
+    const queries = {
+      SUMS: 'SELECT k, COUNT(*) AS n, COUNT(a) AS m, SUM(a) AS s, AVG(b) AS mean FROM t GROUP BY k',
+      NEGATED: "SELECT id, a FROM t WHERE NOT (b > 0 AND k = 'x')",
+      EITHER: "SELECT id, a FROM t WHERE b + 1 > 1 OR k NOT IN ('x') OR b NOT BETWEEN -1 AND 1",
+      CASES: 'SELECT id, CASE WHEN b * 2 > 0 THEN 1 ELSE 0 END AS c FROM t',
+      JOINED: 'SELECT t.id, u.k FROM t JOIN u ON t.b = u.id',
+      OUTER_JOINED: 'SELECT t.id, u.k FROM t LEFT JOIN u ON t.b = u.id',
+      COUNTS: 'SELECT n, COUNT(*) AS groups FROM sums GROUP BY n',
+    }
+    const random = new SeededRandom(seed)
+    const pick = <Item>(items: Item[]) => items[random.below(items.length)] as Item
+    using database = new DatabaseSync(':memory:')
+    const tables = new CapturedTables(options)
+    const changers = []
+    for (const name of ['t', 'u']) {
+      database.exec(`CREATE TABLE ${name} (id INT PRIMARY KEY, k TEXT, a INT, b INT)`)
+      const write = await tables.capture(name, { id, k: text, a: number, b: number })
+      const change = async (isDelete: boolean) => {
+        const row = [
+          random.below(6),
+          pick([null, 'x', 'y']),
+          pick([null, 2 ** 31 - 1, -7]),
+          pick([null, -2, 0, 1, 3]),
+        ]
+        if (isDelete) database.prepare(`DELETE FROM ${name} WHERE id = ?`).run(row[0] ?? null)
+        else database.prepare(`REPLACE INTO ${name} VALUES (?, ?, ?, ?)`).run(...row)
+        await write(isDelete ? 'd' : 'u', row)
+      }
+      await change(false)
+      await tables.run(`CREATE TABLE ${name} WITH (KAFKA_TOPIC = '${name}')`)
+      changers.push(change)
+    }
+    for (const [name, query] of Object.entries(queries)) {
+      database.exec(`CREATE VIEW ${name} AS ${query}`)
+      await tables.run(`CREATE TABLE ${name} AS ${query}`)
+    }
+    for (let round = 0; round < 6; round++) {
+      for (let step = 0; step < 8; step++) await pick(changers)(random.below(3) === 0)
+      for (const name of Object.keys(queries))
+        expect(sorted(await tables.rowsOf(name)), name).toEqual(
+          sorted(database.prepare(`SELECT * FROM ${name}`).all().map(Object.values)),
+        )
+    }
+  },
+)
+
+it('keeps a large value that an update has not sent', async () => {
+  const { tables, sell } = await captureSales()
+  await sell('u', [1, UNAVAILABLE_VALUE, 5, 0])
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  await tables.run('CREATE TABLE r AS SELECT shop, SUM(cents) AS n FROM sales GROUP BY shop')
+  expect(await tables.rowsOf('R')).toEqual([['a', 55]])
+})
+
+it('stops at a truncate', async () => {
+  const { tables, sell } = await captureSales()
+  await sell('t')
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  await tables.run('CREATE TABLE r AS SELECT * FROM sales')
+  expect(await failureOf(tables.rowsOf('R'))).toContain('truncated')
+})
+
+it.each([
+  ['schemaless', "TABLE sales WITH (KAFKA_TOPIC = 'sale')", 'have no schema'],
+  [
+    'schemaless',
+    "TABLE sales (id INT PRIMARY KEY, sold TIMESTAMP) WITH (KAFKA_TOPIC = 'sale', CAPTURED = true)",
+    'unit of the time',
+  ],
+  ['envelope', "TABLE sales WITH (KAFKA_TOPIC = 'sale', VALUE_FORMAT = 'AVRO')", 'value.converter'],
+  [
+    'AVRO',
+    "TABLE sales (shop STRING PRIMARY KEY, cents INT) WITH (KAFKA_TOPIC = 'sale', CAPTURED = true)",
+    'primary key of the table is (ID)',
+  ],
+  [
+    'AVRO',
+    "TABLE sales (id INT PRIMARY KEY, cent INT) WITH (KAFKA_TOPIC = 'sale', CAPTURED = true)",
+    'no column CENT',
+  ],
+] as const)('refuses, with %s, %s and gives a statement that works', async (converter, statement, cause) => {
+  const { tables, sell } = await captureSales({ converter })
+  await sell('d', [2])
+  const message = await failureOf(tables.run(`CREATE ${statement}`))
+  expect(message).toContain(cause)
+  await tables.run(message.slice(message.indexOf('CREATE ')))
+  await tables.run('CREATE TABLE r AS SELECT shop, SUM(cents) AS n FROM sales GROUP BY shop')
+  expect(await tables.rowsOf('R')).toEqual([['a', 40]])
+})
+
+describe.each([
+  ['typed', { converter: 'envelope' }, ''],
+  ['with ksqlDB’s formats', { converter: 'AVRO', isFlat: true }, ", VALUE_FORMAT = 'AVRO'"],
+] as const)('a stream that is declared %s', (_name, options, formats) => {
+  const SUM = 'CREATE TABLE r AS SELECT shop, SUM(cents) AS n FROM sales GROUP BY shop'
+
+  it('keeps all rows of the snapshot in their windows, and shows the grace period', async () => {
+    const tables = new CapturedTables(options)
+    const sell = await tables.capture('sale', { id, shop: text, sold: { type: 'int64' } })
+    for (const [key, day] of [20, 3, 20].entries()) await sell('r', [key, 'a', day * DAY_MS])
+    await tables.run(`CREATE STREAM sales WITH (KAFKA_TOPIC = 'sale', TIMESTAMP = 'sold'${formats})`)
+    const query = (grace: string) =>
+      `SELECT shop, COUNT(*) AS n FROM sales WINDOW TUMBLING (SIZE 1 DAY${grace}) GROUP BY shop`
+    await tables.run(`CREATE TABLE r AS ${query('')}`)
+    expect(await tables.rowsOf('R')).toEqual([
+      ['a', 20 * DAY_MS, 2],
+      ['a', 3 * DAY_MS, 1],
+    ])
+    expect(tables.engine.catalog.sources.get('R')?.sql).toContain('(SIZE 1 DAY, GRACE PERIOD 36500 DAYS)')
+    await tables.run(`CREATE TABLE short AS ${query(', GRACE PERIOD 1 HOUR')}`)
+    expect(await failureOf(tables.rowsOf('SHORT'))).toContain('window has closed')
+  })
+
+  it('counts a row once if it is repeated, or if another of its columns changes', async () => {
+    const { tables, sell } = await captureSales(options)
+    await sell('r', [1, 'a', 10, 0])
+    await sell('u', [2, 'a', 20, 7])
+    await tables.run(`CREATE STREAM sales WITH (KAFKA_TOPIC = 'sale'${formats})`)
+    await tables.run(SUM)
+    expect(await tables.rowsOf('R')).toEqual([['a', 60]])
+  })
+
+  it.each([
+    ['u', 'updated', 41],
+    ['d', 'deleted', 40],
+  ] as const)(
+    'stops a total at the change %s, and both of its choices work',
+    async (operation, cause, total) => {
+      const { tables, sell } = await captureSales(options)
+      await sell(operation, [2, 'a', 1, 0])
+      await tables.run(`CREATE STREAM sales WITH (KAFKA_TOPIC = 'sale'${formats})`)
+      await tables.run(SUM)
+      const message = await failureOf(tables.rowsOf('R'))
+      expect(message).toContain(`A row was ${cause}`)
+      await tables.run(/CREATE TABLE .*?;/.exec(message)?.[0] ?? '')
+      await tables.run('CREATE TABLE exact AS SELECT shop, SUM(cents) AS n FROM sales_table GROUP BY shop')
+      expect(await tables.rowsOf('EXACT')).toEqual([['a', total]])
+      await tables.run(SUM.replace(' r ', ' changes '), { 'loupe.count.changes': 'true' })
+      expect(await tables.rowsOf('CHANGES')).toEqual([['a', total + 20]])
+    },
+  )
+
+  it('is joined with a row that is captured after it', async () => {
+    const { tables } = await captureSales(options)
+    const open = await tables.capture('shop', { name: { type: 'string' }, city: text })
+    await open('r', ['a', 'Oslo'])
+    await tables.run(`CREATE STREAM sales WITH (KAFKA_TOPIC = 'sale'${formats})`)
+    await tables.run("CREATE TABLE shops WITH (KAFKA_TOPIC = 'shop')")
+    await tables.run('CREATE STREAM r AS SELECT shop, id, city FROM sales JOIN shops ON shop = name')
+    expect(await tables.rowsOf('R')).toEqual([1, 2, 3].map((key) => ['a', key, 'Oslo']))
+  })
+})

@@ -1,0 +1,36 @@
+import { BoundedCache } from '../../../base/bounded-cache.ts'
+import { createAvroReader } from '../../../serde/model/avro-reader.ts'
+import { createEnvelopeReader, parseJsonBytes } from '../../../serde/model/json-envelope.ts'
+import { jsonSchemaFormat } from '../../../serde/model/json-schema-format.ts'
+import { createProtobufReader } from '../../../serde/model/protobuf-reader.ts'
+import { readJsonValue, readSchemalessJson } from '../../../serde/model/read-json.ts'
+import type { Data } from '../../../serde/model/schema.ts'
+import { readSchemaFrame, type SchemaIdOrGuid } from '../../../serde/schema-frame.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import type { ReaderOptions } from './format.ts'
+
+const MAX_CACHED_READERS = 1_000
+const ENVELOPE_START = Buffer.from('{"schema":')
+const READERS = {
+  AVRO: createAvroReader,
+  PROTOBUF: createProtobufReader,
+  JSON: jsonSchemaFormat.createReader,
+}
+
+/** Returns a function that decodes what any of Connect's converters with a schema has written, and JSON without a schema. */
+export function createConnectDecoder(findSchema?: ReaderOptions['findSchema']): (bytes: Buffer) => Data {
+  const readEnvelope = createEnvelopeReader((schema, node) => readJsonValue(schema, node, false))
+  const readers = new BoundedCache<SchemaIdOrGuid, (payload: Buffer) => Data>(MAX_CACHED_READERS)
+  const compileReader = (key: SchemaIdOrGuid) => {
+    const text = findSchema?.(key)
+    if (text === undefined) throw new KsqlError(`The registry has no schema with the id ${key}.`)
+    return READERS[text.type](text)
+  }
+  return (bytes) => {
+    const frame = findSchema === undefined ? null : readSchemaFrame(bytes)
+    if (frame !== null) return readers.getOrCreate(frame.key, compileReader)(bytes.subarray(frame.sizeBytes))
+    return ENVELOPE_START.equals(bytes.subarray(0, ENVELOPE_START.length))
+      ? readEnvelope(bytes, '')
+      : { schema: null, value: readSchemalessJson(parseJsonBytes(bytes)) }
+  }
+}

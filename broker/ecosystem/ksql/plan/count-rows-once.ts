@@ -1,0 +1,80 @@
+/**
+ * The stream of a captured table has a record for each change, and a connector can repeat records. A total over the stream
+ * equals that of the database only while each row is counted once.
+ */
+import { hash } from 'node:crypto'
+import { type KStream, serdes } from '../../streams/index.ts'
+import { DELETED_FIELD, OPERATION_FIELD } from '../formats/change-events.ts'
+import { quoteName } from '../language/suggest-name.ts'
+import { identityOf } from '../types/compare-values.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import type { Row } from '../types/sql-type.ts'
+import type { AnalyzedQuery } from './analyze-query.ts'
+import { type Properties, readFlag } from './plan-context.ts'
+import type { QuerySource } from './resolve-names.ts'
+import type { Key } from './row-serdes.ts'
+
+/** With this setting, an aggregation treats each change of a row as an event of its own. */
+export const COUNT_CHANGES_SETTING = 'loupe.count.changes'
+/** A query that reads one of these columns tells the kinds of changes apart itself. */
+export const OPERATION_COLUMNS = [DELETED_FIELD, OPERATION_FIELD].map((name) => name.toUpperCase())
+
+/** What an aggregation computes. The `latest` rows follow an update, but not a delete. */
+export type Totals = 'totals' | 'latest'
+
+/** Returns undefined if the query has no aggregation, or if the user wants to count changes. */
+export function findTotals(
+  { groupBy, aggregates }: AnalyzedQuery,
+  properties: Properties,
+): Totals | undefined {
+  if (groupBy === null || readFlag(properties, COUNT_CHANGES_SETTING)) return undefined
+  return aggregates.every(({ name }) => name.endsWith('_BY_OFFSET')) ? 'latest' : 'totals'
+}
+
+/**
+ * Passes on the first record of each row. It leaves out a later one whose needed columns are the same, and stops the query at any other.
+ * The keys are the bytes of the table's primary key if the stream declares no key.
+ */
+export function countRowsOnce(
+  stream: KStream<Key, Row | null>,
+  { source, span }: QuerySource,
+  { totals, neededColumns }: { readonly totals: Totals; readonly neededColumns: readonly boolean[] },
+): KStream<Key, Row | null> {
+  const name = `once-${source.name}`
+  const refuse = (change: string) =>
+    new KsqlError(
+      `A row was ${change}, and an aggregation of a stream cannot take it back. Query a table instead: ` +
+        `CREATE TABLE ${quoteName(`${source.name}_TABLE`)} WITH (KAFKA_TOPIC = '${source.topic}'); ` +
+        `For the totals of each day, use GROUP BY CAST(… AS DATE). To treat each change as an event, run SET '${COUNT_CHANGES_SETTING}' = 'true'; before the query.`,
+      span,
+      { code: 'advised' },
+    )
+  if (totals === 'latest')
+    return stream.mapValues<Row | null>(
+      (values) => {
+        if (values === null) throw refuse('deleted')
+        return values
+      },
+      { name, span },
+    )
+  const definition = { name, key: serdes.string, value: serdes.string }
+  return stream.process<Key, Row | null>(
+    ({ store, forward }) => {
+      const hashes = store(definition)
+      return (key, values) => {
+        if (values === null) throw refuse('deleted')
+        // Without a key, only the event can tell that it is an update.
+        if (key === null && values[neededColumns.length] === true) throw refuse('updated')
+        if (key === null || 'startMs' in key) return forward(key, values)
+        const id = identityOf(key)
+        const digest = hash('md5', identityOf(values.filter((_, index) => neededColumns[index])), 'base64')
+        const earlier = hashes.get(id)
+        if (earlier !== null && earlier !== digest) throw refuse('updated')
+        if (earlier !== null) return
+        hashes.put(id, digest)
+        forward(key, values)
+      }
+    },
+    { name, span, stores: [definition], keepsKey: true },
+  )
+}
