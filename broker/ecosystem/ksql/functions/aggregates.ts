@@ -126,7 +126,7 @@ const TABLE: Readonly<Record<string, readonly [string, ...AggregateVariant[]]>> 
     },
   ],
   TOPKDISTINCT: [
-    'The k largest different values.',
+    'The k largest distinct values.',
     variant('value T, k INTEGER', 'ARRAY<T>', (call) => top(call, true)),
   ],
 }

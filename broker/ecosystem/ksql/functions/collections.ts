@@ -48,13 +48,13 @@ export const COLLECTION_FUNCTIONS = [
         (items: List | null, value: SqlValue) => items?.some((item) => areEqual(item, value)) ?? false,
       ),
     ],
-    ARRAY_DISTINCT: ['The items without repeats.', strict('items ARRAY<T>', 'ARRAY<T>', distinct)],
+    ARRAY_DISTINCT: ['The distinct items.', strict('items ARRAY<T>', 'ARRAY<T>', distinct)],
     ARRAY_EXCEPT: [
-      'The different items that only the left array has.',
+      'The distinct items that are only in the left array.',
       strict(ARRAYS, 'ARRAY<T>', (left: List, right: List) => select(left, right, false)),
     ],
     ARRAY_INTERSECT: [
-      'The different items that both arrays have.',
+      'The distinct items that are in both arrays.',
       strict(ARRAYS, 'ARRAY<T>', (left: List, right: List) => select(left, right, true)),
     ],
     ARRAY_JOIN: [
@@ -93,7 +93,7 @@ export const COLLECTION_FUNCTIONS = [
       ),
     ],
     ARRAY_UNION: [
-      'The different items of both arrays.',
+      'The distinct items that are in either array.',
       strict(ARRAYS, 'ARRAY<T>', (left: List, right: List) => distinct([...left, ...right])),
     ],
     AS_MAP: [
@@ -114,7 +114,7 @@ export const COLLECTION_FUNCTIONS = [
       ),
     ],
     ENTRIES: [
-      'The entries of a map, sorted by key if you want.',
+      'The entries of a map, optionally sorted by key.',
       strict(
         'map MAP<STRING, T>, sorted BOOLEAN',
         'ARRAY<STRUCT<K STRING, V T>>',
@@ -138,7 +138,7 @@ export const COLLECTION_FUNCTIONS = [
     ],
     MAP_KEYS: ['The keys of a map.', strict('map MAP<K, V>', 'ARRAY<K>', (map: Entries) => [...map.keys()])],
     MAP_UNION: [
-      'The entries of both maps. The right one wins.',
+      'The entries of both maps. For a key in both maps, the value of the right map is used.',
       nullable(
         'left MAP<K, V>, right MAP<K, V>',
         'MAP<K, V>',

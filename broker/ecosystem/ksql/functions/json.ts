@@ -52,7 +52,7 @@ export const JSON_FUNCTIONS = defineScalars('JSON', {
     reader('INTEGER', (node) => (node.kind === 'array' ? node.items.length : null)),
   ],
   JSON_CONCAT: [
-    'Merges JSON objects. If any value is no object, joins them as arrays.',
+    'Merges JSON objects. If any value is not an object, the values are concatenated as arrays.',
     strict('first STRING, others STRING...', 'STRING', concat),
   ],
   JSON_ITEMS: [

@@ -33,7 +33,7 @@ const sameDecimal = (
 /** The functions. */
 export const NUMBER_FUNCTIONS = defineScalars('Numbers', {
   ABS: [
-    'The value without its sign.',
+    'The absolute value.',
     strict('value INTEGER', 'INTEGER', (value: number) => checkInteger(Math.abs(value))),
     strict('value BIGINT', 'BIGINT', (value: Int64) =>
       value < 0 ? checkBigint(addExactly(0, value, -1)) : value,
@@ -73,7 +73,7 @@ export const NUMBER_FUNCTIONS = defineScalars('Numbers', {
   LEAST: ['The smallest value that is not null.', extreme(-1)],
   LN: ['The natural logarithm.', real(Math.log)],
   LOG: [
-    'The logarithm to a base, or the natural one.',
+    'The logarithm to the given base, or the natural logarithm.',
     real(Math.log),
     strict('base DOUBLE, value DOUBLE', 'DOUBLE', (base: number, value: number) =>
       base <= 0 || base === 1 ? Number.NaN : Math.log(value) / Math.log(base),
@@ -85,9 +85,9 @@ export const NUMBER_FUNCTIONS = defineScalars('Numbers', {
     strict('base DOUBLE, exponent DOUBLE', 'DOUBLE', Math.pow),
   ],
   RADIANS: ['Converts degrees to radians.', real(toRadians)],
-  RANDOM: ['A random number from 0 to below 1.', strict('', 'DOUBLE', Math.random)],
+  RANDOM: ['A random number that is at least 0 and less than 1.', strict('', 'DOUBLE', Math.random)],
   ROUND: [
-    'Rounds to a number of places after the point. A tie goes up.',
+    'Rounds to the given number of decimal places. A tie is rounded up.',
     ...rounders('half-ceiling', Math.round),
   ],
   SIGN: ['-1, 0 or 1.', strict('value DOUBLE', 'INTEGER', (value: number) => Math.sign(value) | 0)],
@@ -96,7 +96,7 @@ export const NUMBER_FUNCTIONS = defineScalars('Numbers', {
   SQRT: ['The square root.', real(Math.sqrt)],
   TAN: ['The tangent of radians.', real(Math.tan)],
   TANH: ['The hyperbolic tangent.', real(Math.tanh)],
-  TRUNC: ['Cuts off the digits after a number of places.', ...rounders('down', Math.trunc)],
+  TRUNC: ['Truncates to the given number of decimal places.', ...rounders('down', Math.trunc)],
 })
 
 function roundDecimal(rounding: Rounding): (value: bigint, scale: number, places: number) => bigint {

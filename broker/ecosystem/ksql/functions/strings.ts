@@ -44,11 +44,11 @@ export const STRING_FUNCTIONS = [
       strict('text STRING, from STRING, to STRING', 'STRING', encode),
     ],
     INITCAP: [
-      'Starts each word with a capital, and makes the rest small.',
+      'Converts the first letter of each word to upper case, and the other letters to lower case.',
       text((value) => value.toLowerCase().replace(/(?<=^|\s)\S/gu, (first) => first.toUpperCase())),
     ],
     INSTR: [
-      'The position of a part, counted from 1, or 0. A negative start searches backwards.',
+      'The position of a substring, counted from 1, or 0 if it is not found. A negative start searches backwards.',
       ...['', ', start INTEGER', ', start INTEGER, occurrence INTEGER'].map((more) =>
         nullable(`text STRING, part STRING${more}`, 'INTEGER', findPart),
       ),
@@ -58,9 +58,9 @@ export const STRING_FUNCTIONS = [
       'The number of characters or bytes.',
       ...forBytesToo(strict('value STRING', 'INTEGER', (value: string) => value.length)),
     ],
-    LPAD: ['Fills on the left, or cuts, to a length.', ...pad('padStart')],
+    LPAD: ['Pads on the left, or truncates, to the given length.', ...pad('padStart')],
     MASK: [
-      'Hides capitals as X, small letters as x, digits as n and the rest as -. A null mask keeps its characters.',
+      'Replaces upper-case letters with X, lower-case letters with x, digits with n and other characters with -. A null mask leaves its class of characters unchanged.',
       ...mask('', (length) => [0, length]),
     ],
     MASK_KEEP_LEFT: [
@@ -81,14 +81,14 @@ export const STRING_FUNCTIONS = [
     ],
     MD5: ['The MD5 hash, in hexadecimal digits.', text((value) => hash('md5', value))],
     REPLACE: [
-      'Replaces each occurrence of a part.',
+      'Replaces each occurrence of a substring.',
       strict(
         'text STRING, part STRING, replacement STRING',
         'STRING',
         (value: string, part: string, replacement: string) => value.replaceAll(part, () => replacement),
       ),
     ],
-    RPAD: ['Fills on the right, or cuts, to a length.', ...pad('padEnd')],
+    RPAD: ['Pads on the right, or truncates, to the given length.', ...pad('padEnd')],
     SPLIT: [
       'The parts between the delimiters. An empty delimiter gives each character.',
       ...forBytesToo(
@@ -114,7 +114,7 @@ export const STRING_FUNCTIONS = [
       ),
     ],
     SUBSTRING: [
-      'The part from a position, counted from 1. A negative position counts from the end.',
+      'The substring that starts at a position, counted from 1. A negative position counts from the end.',
       ...['', ', length INTEGER'].flatMap((more) =>
         forBytesToo(
           strict(
@@ -128,10 +128,10 @@ export const STRING_FUNCTIONS = [
         ),
       ),
     ],
-    TRIM: ['The text without white space at its ends.', text((value) => value.trim())],
+    TRIM: ['The text without leading and trailing white space.', text((value) => value.trim())],
     UCASE: ['The text in upper case.', text((value) => value.toUpperCase())],
     UUID: [
-      'A random UUID, or the text of one that is given as 16 bytes.',
+      'A random UUID, or the text form of a 16-byte UUID.',
       strict('', 'STRING', () => randomUUID()),
       strict('bytes BYTES', 'STRING', (bytes: Buffer) =>
         bytes.length === 16

@@ -65,27 +65,27 @@ export const TIME_FUNCTIONS = defineScalars('Dates and times', {
   DATEADD: ['Adds units of time to a date.', shift('DATE', 1)],
   DATESUB: ['Subtracts units of time from a date.', shift('DATE', -1)],
   DATETOSTRING: ['Like FORMAT_DATE, for days since 1970.', formatDate('INTEGER')],
-  FORMAT_DATE: ['Writes a date by a pattern.', formatDate('DATE')],
+  FORMAT_DATE: ['Formats a date with a pattern.', formatDate('DATE')],
   FORMAT_TIME: [
-    'Writes a time of day by a pattern.',
+    'Formats a time of day with a pattern.',
     strict('time TIME, pattern STRING', 'STRING', (timeMs: number, pattern: string) =>
       findPartPattern(pattern, 'hasDate').format(timeMs, UTC),
     ),
   ],
-  FORMAT_TIMESTAMP: ['Writes a timestamp by a pattern.', ...formatTimestamp('TIMESTAMP')],
+  FORMAT_TIMESTAMP: ['Formats a timestamp with a pattern.', ...formatTimestamp('TIMESTAMP')],
   FROM_DAYS: ['The date of a number of days since 1970.', strict('days INTEGER', 'DATE', same)],
   FROM_UNIXTIME: [
     'The timestamp of milliseconds since 1970.',
     strict('milliseconds BIGINT', 'TIMESTAMP', same),
   ],
-  PARSE_DATE: ['Reads a date by a pattern.', parseDate('DATE')],
+  PARSE_DATE: ['Parses a date with a pattern.', parseDate('DATE')],
   PARSE_TIME: [
-    'Reads a time of day by a pattern.',
+    'Parses a time of day with a pattern.',
     strict('text STRING, pattern STRING', 'TIME', (text: string, pattern: string) =>
       toTimeOfDay(findPartPattern(pattern, 'hasDate').parse(text, UTC)),
     ),
   ],
-  PARSE_TIMESTAMP: ['Reads a timestamp by a pattern.', ...parseTimestamp('TIMESTAMP')],
+  PARSE_TIMESTAMP: ['Parses a timestamp with a pattern.', ...parseTimestamp('TIMESTAMP')],
   STRINGTODATE: ['Like PARSE_DATE, but gives days since 1970.', parseDate('INTEGER')],
   STRINGTOTIMESTAMP: [
     'Like PARSE_TIMESTAMP, but gives milliseconds since 1970.',
@@ -109,7 +109,7 @@ export const TIME_FUNCTIONS = defineScalars('Dates and times', {
     strict('date DATE', 'INTEGER', same),
   ],
   UNIX_TIMESTAMP: [
-    'The milliseconds since 1970 of a timestamp, or of the present.',
+    'The milliseconds since 1970 of a timestamp, or of the current time.',
     { parameters: '', returns: 'BIGINT', create: ({ nowMs }) => nowMs },
     strict('time TIMESTAMP', 'BIGINT', same),
   ],
