@@ -53,7 +53,7 @@ const TABLE: Readonly<Record<string, readonly [string, ...AggregateVariant[]]>> 
     variant('value ANY', 'BIGINT', () => count(false)),
   ],
   COUNT_DISTINCT: [
-    `The number of different values. Above ${MAX_HASHES} it is an estimate.`,
+    `The number of distinct values. Above ${MAX_HASHES}, the result is an estimate.`,
     variant('value ANY', 'BIGINT', countDistinct),
   ],
   SUM: [
@@ -97,11 +97,11 @@ const TABLE: Readonly<Record<string, readonly [string, ...AggregateVariant[]]>> 
     variant('value T', 'ARRAY<T>', (call) => collect(call, 'list')),
   ],
   COLLECT_SET: [
-    `The first ${MAX_COLLECTED} different values.`,
+    `The first ${MAX_COLLECTED} distinct values.`,
     variant('value T', 'ARRAY<T>', (call) => collect(call, 'set')),
   ],
   HISTOGRAM: [
-    `How often each of the first ${MAX_COLLECTED} different texts occurs.`,
+    `How often each of the first ${MAX_COLLECTED} distinct texts occurs.`,
     variant('value STRING', 'MAP<STRING, BIGINT>', histogram),
   ],
   ATTR: ['The value that all rows share, or null if they differ.', variant('value T', 'T', attribute)],
