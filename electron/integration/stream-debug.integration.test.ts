@@ -109,7 +109,7 @@ beforeAll(async () => {
     ['ann', '{"amount":2}', 75, 0],
     ['ann', '{"amount":0.01}', 50, 0],
   ])
-  await execute(revenue(10))
+  await execute(`SET 'loupe.skip.records' = 'true'; ${revenue(10)}`)
 })
 afterAll(async () => {
   await client.close()

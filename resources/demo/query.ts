@@ -20,8 +20,12 @@ CREATE TABLE IF NOT EXISTS ${TABLE.name}
   WHERE approved
   GROUP BY method;`
 
-/** Ten transactions a second would cost more CPU time and disk than the whole shop. */
-const SETTINGS = { 'processing.guarantee': 'at_least_once', 'commit.interval.ms': '2000' }
+/** Ten transactions a second would cost more CPU time and disk than the whole shop. Users write any records to the demo's topics. */
+const SETTINGS = {
+  'processing.guarantee': 'at_least_once',
+  'commit.interval.ms': '2000',
+  'loupe.skip.records': 'true',
+}
 
 const Sources = z.array(z.object({ name: z.string(), topic: z.string() })).default([])
 const Listings = z.array(z.object({ streams: Sources, tables: Sources }))

@@ -29,6 +29,7 @@ export function declareSource(source: DataSource): string {
     KAFKA_TOPIC: topic,
     ...formatOf('key'),
     ...formatOf('value'),
+    CAPTURED: source.capture?.isTyped ? 'true' : null,
     TIMESTAMP: timestamp && quoteName(timestamp.column),
     TIMESTAMP_FORMAT: timestamp?.format,
     WINDOW_TYPE: window?.type,

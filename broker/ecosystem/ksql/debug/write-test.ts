@@ -6,9 +6,11 @@ import { runTestScript } from '../engine/run-test-script.ts'
 import { parseStatement } from '../language/parse-statement.ts'
 import { sinkNameOf } from '../language/statement-parts.ts'
 import { quoteName } from '../language/suggest-name.ts'
+import { COUNT_CHANGES_SETTING } from '../plan/count-rows-once.ts'
 import { columnsOf, type DataSource, WINDOW_COLUMNS } from '../plan/data-source.ts'
 import { createColumnReader } from '../plan/plan-source.ts'
 import { createRecordReader } from '../plan/row-serdes.ts'
+import { SKIP_SETTING } from '../plan/stops-query.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type SqlField, type SqlValue } from '../types/sql-type.ts'
 import type { DryRun } from './dry-run.ts'
@@ -96,7 +98,9 @@ function writeSetUp({ plan: { engine, replay, step } }: DryRun) {
   if (statement.kind === 'query') while (engine.catalog.sources.has(sinkName)) sinkName += '_'
   const statements = [
     ...Object.entries(properties).flatMap(([name, value]) =>
-      name.startsWith('ksql.') ? `SET ${quoteText(name)} = ${quoteText(String(value))};` : [],
+      name.startsWith('ksql.') || name === SKIP_SETTING || name === COUNT_CHANGES_SETTING
+        ? `SET ${quoteText(name)} = ${quoteText(String(value))};`
+        : [],
     ),
     ...[...engine.catalog.types].flatMap(([name, type]) =>
       usesType(name) ? `CREATE TYPE ${quoteName(name)} AS ${formatType(type)};` : [],

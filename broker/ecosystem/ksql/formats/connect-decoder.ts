@@ -5,6 +5,7 @@ import { jsonSchemaFormat } from '../../../serde/model/json-schema-format.ts'
 import { createProtobufReader } from '../../../serde/model/protobuf-reader.ts'
 import { readJsonValue, readSchemalessJson } from '../../../serde/model/read-json.ts'
 import type { Data } from '../../../serde/model/schema.ts'
+import type { SchemaText } from '../../../serde/schema-codec.ts'
 import { readSchemaFrame, type SchemaIdOrGuid } from '../../../serde/schema-frame.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { ReaderOptions } from './format.ts'
@@ -14,7 +15,7 @@ const ENVELOPE_START = Buffer.from('{"schema":')
 const READERS = {
   AVRO: createAvroReader,
   PROTOBUF: createProtobufReader,
-  JSON: jsonSchemaFormat.createReader,
+  JSON: (text: SchemaText) => jsonSchemaFormat.createReader(text),
 }
 
 /** Returns a function that decodes what any of Connect's converters with a schema has written, and JSON without a schema. */

@@ -59,20 +59,20 @@ export function countRowsOnce(
     )
   const definition = { name, key: serdes.string, value: serdes.string }
   return stream.process<Key, Row | null>(
-    ({ store, forward }) => {
-      const hashes = store(definition)
+    (context) => {
+      const hashes = context.store(definition)
       return (key, values) => {
         if (values === null) throw refuse('deleted')
         // Without a key, only the event can tell that it is an update.
         if (key === null && values[neededColumns.length] === true) throw refuse('updated')
-        if (key === null || 'startMs' in key) return forward(key, values)
+        if (key === null || 'startMs' in key) return context.forward(key, values)
         const id = identityOf(key)
         const digest = hash('md5', identityOf(values.filter((_, index) => neededColumns[index])), 'base64')
         const earlier = hashes.get(id)
         if (earlier !== null && earlier !== digest) throw refuse('updated')
         if (earlier !== null) return
         hashes.put(id, digest)
-        forward(key, values)
+        context.forward(key, values)
       }
     },
     { name, span, stores: [definition], keepsKey: true },

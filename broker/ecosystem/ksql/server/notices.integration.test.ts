@@ -14,11 +14,12 @@ let client: KafkaClient
 
 const post = async (route: string, body: object) =>
   (await fetch(`${cluster.ksql}${route}`, { method: 'POST', body: JSON.stringify(body) })).text()
-const ksql = (text: string) => post('/ksql', { ksql: text, streamsProperties: SETTINGS })
+const SKIPPING = { ...SETTINGS, 'loupe.skip.records': 'true' }
+const ksql = (text: string, streamsProperties = SETTINGS) => post('/ksql', { ksql: text, streamsProperties })
 const create = async (text: string): Promise<string> =>
   JSON.parse(await ksql(text)).at(-1).commandStatus.queryId
-const select = async (sql: string) =>
-  (await post('/query-stream', { sql, properties: SETTINGS })).trim().split('\n').slice(1).sort().join(' ')
+const select = async (sql: string, properties = SETTINGS) =>
+  (await post('/query-stream', { sql, properties })).trim().split('\n').slice(1).sort().join(' ')
 const declare = (name: string, partitionCount = 1) =>
   `CREATE STREAM ${name} (k STRING KEY, n BIGINT) WITH (KAFKA_TOPIC = '${name}', VALUE_FORMAT = 'JSON', PARTITIONS = ${partitionCount});`
 const send = (topic: string, partition: number, n: number) =>
@@ -54,8 +55,11 @@ it('has a processing log from the start, and tells of late and refused records',
   const entries = select(
     'SELECT level, message->type, record->offset FROM ksql_processing_log EMIT CHANGES LIMIT 2;',
   )
-  await ksql(`${declare('taps').replace(');', ", TIMESTAMP = 'n');")}
-    CREATE TABLE minutes AS SELECT k, COUNT(*) AS c FROM taps WINDOW TUMBLING (SIZE 1 MINUTE, GRACE PERIOD 0 SECONDS) GROUP BY k;`)
+  await ksql(
+    `${declare('taps').replace(');', ", TIMESTAMP = 'n');")}
+    CREATE TABLE minutes AS SELECT k, COUNT(*) AS c FROM taps WINDOW TUMBLING (SIZE 1 MINUTE, GRACE PERIOD 0 SECONDS) GROUP BY k;`,
+    SKIPPING,
+  )
   const startMs = Math.floor(Date.now() / 60_000) * 60_000
   for (const timeMs of [startMs, startMs - 1, 2 * startMs, startMs]) await send('taps', 0, timeMs)
   expect(await entries).toBe('["ERROR",2,2] ["WARN",1,1]')
@@ -246,13 +250,17 @@ it('joins a live record with the first row of its key, and counts that', async (
   expect(await select('SELECT n FROM repaired EMIT CHANGES LIMIT 1;')).toBe('[2]')
 })
 
-it('skips a record from the future in a push query too, and pulls only final windows', async () => {
+it('skips a record from the future in a push query too if it is asked to, and pulls only final windows', async () => {
   const count = 'SELECT k, COUNT(*) AS c FROM ticks WINDOW TUMBLING (SIZE 1 MINUTE) GROUP BY k EMIT FINAL'
-  await ksql(`${declare('ticks').replace(');', ", TIMESTAMP = 'n');")} CREATE TABLE closed AS ${count};`)
+  await ksql(
+    `${declare('ticks').replace(');', ", TIMESTAMP = 'n');")} CREATE TABLE closed AS ${count};`,
+    SKIPPING,
+  )
   const startMs = (Math.floor(Date.now() / 60_000) - 9) * 60_000
   for (const timeMs of [0, startMs, 1, 2, 60_000, 300_000]) await send('ticks', 0, startMs + timeMs)
   expect(await select('SELECT c FROM closed;')).toBe('[1] [3]')
-  expect(await select(`${count} LIMIT 2;`)).toBe('["a",1] ["a",3]')
+  expect(await select(`${count} LIMIT 2;`, SKIPPING)).toBe('["a",1] ["a",3]')
+  expect(await select(`${count} LIMIT 2;`)).toContain('wrong without the record at offset 1 of ticks-0')
 })
 
 it('keeps results and state as long as the input, whatever their time', async () => {
