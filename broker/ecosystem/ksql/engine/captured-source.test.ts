@@ -124,6 +124,19 @@ it('keeps a large value that an update has not sent', async () => {
   expect(await tables.rowsOf('R')).toEqual([['a', 55]])
 })
 
+it('refuses a query on a table whose oldest records are deleted, until the user has taken a snapshot', async () => {
+  const { tables } = await captureSales()
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  const { queryId } = await tables.run('CREATE TABLE early AS SELECT * FROM sales')
+  tables.cluster.hasDeletedRecords = async (topic) => topic === 'sale'
+  await tables.run('CREATE OR REPLACE TABLE early AS SELECT * FROM sales WHERE cents > 0')
+  for (const statement of ['CREATE TABLE r AS SELECT * FROM sales', `REPROCESS ${queryId}`]) {
+    const [, setting = ''] =
+      /SET '(.*?)'/.exec(await failureOf(tables.run(statement))) ?? expect.unreachable()
+    await tables.run(statement, { [setting]: 'true' })
+  }
+})
+
 it('stops at a truncate', async () => {
   const { tables, sell } = await captureSales()
   await sell('t')

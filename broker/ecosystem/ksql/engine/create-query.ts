@@ -30,6 +30,7 @@ import { isSameType } from '../types/sql-type.ts'
 import { refuseCapturedTarget } from './captured-source.ts'
 import type { PersistentQuery } from './catalog.ts'
 import { checkReplacement, skipExisting } from './check-existing.ts'
+import { checkWholeTables } from './check-whole-tables.ts'
 import type { QueryDefinition } from './command.ts'
 import { findLongerRetention, withResultRetention } from './result-retention.ts'
 import { completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
@@ -122,6 +123,7 @@ export async function createAsSelect(
   const plan = planSink(body, sink, { usesTimestampColumn: true })
   checkNoCycle(body, sink)
   const previous = catalog.creatorOf(name)
+  if (previous === undefined) await checkWholeTables(sourcesOf(body), context)
   if (existing !== undefined) checkReplacement(existing, sink)
   if (previous !== undefined) checkSameState(previous, plan)
   const id =
@@ -181,6 +183,7 @@ export async function insertSelect(statement: InsertSelect, context: StatementCo
   if (body.flow.records.kind === 'TABLE') throw refuse('is a stream, but this query returns a table.')
   const plan = planSink(body, sink, { usesTimestampColumn: false })
   checkNoCycle(body, sink)
+  await checkWholeTables(sourcesOf(body), context)
   const query: QueryDefinition = {
     id,
     kind: 'INSERT',
@@ -215,8 +218,12 @@ function withGraceOf(sink: DataSource | undefined, context: PlanContext): PlanCo
   return { ...context, keepsGracePeriod: sink !== undefined && sink.joinDelayMs === undefined }
 }
 
-function sourceNamesOf({ analyzed }: QueryBody): string[] {
-  return analyzed.names.sources.map(({ source }) => source.name)
+function sourcesOf({ analyzed }: QueryBody): DataSource[] {
+  return analyzed.names.sources.map(({ source }) => source)
+}
+
+function sourceNamesOf(body: QueryBody): string[] {
+  return sourcesOf(body).map(({ name }) => name)
 }
 
 function checkNoCycle({ analyzed }: QueryBody, sink: DataSource): void {

@@ -18,6 +18,7 @@ import { KsqlError } from '../types/ksql-error.ts'
 import { arrayOf, BYTES, formatType, isSameType, STRING, structOf } from '../types/sql-type.ts'
 import { resolveCapturedSource, wantsTableColumns } from './captured-source.ts'
 import { checkReplacement, skipExisting } from './check-existing.ts'
+import { checkWholeTables } from './check-whole-tables.ts'
 import type { CatalogChange } from './command.ts'
 import { describeCapture } from './describe-capture.ts'
 import { FORMATS_BY_SCHEMA } from './infer-source.ts'
@@ -107,6 +108,7 @@ export async function createSource(
   }
   const changes: CatalogChange[] = [{ type: 'putSource', source }]
   if (isReadOnly && kind === 'TABLE') {
+    if (newTopic === null) await checkWholeTables([source], context)
     const id = `CST_${name.toUpperCase()}_${context.commandCount}`
     changes.push({
       type: 'putQuery',

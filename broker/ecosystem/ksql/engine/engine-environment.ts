@@ -42,6 +42,8 @@ export interface EngineEnvironment {
   describeTopic(name: string): Promise<TopicFacts | null>
   /** Returns some of the newest records. Returns none if the topic is missing or cannot be read. */
   sampleTopic(name: string, recordCount?: number): Promise<readonly SampledRecord[]>
+  /** True if a partition no longer starts at its first offset. */
+  hasDeletedRecords(name: string): Promise<boolean>
   createTopic(topic: NewTopic): Promise<void>
   /** Sets these configs of a topic, and keeps the others. */
   configureTopic(name: string, configs: NewTopic['configs']): Promise<void>

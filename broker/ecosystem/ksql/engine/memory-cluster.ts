@@ -138,6 +138,10 @@ export class MemoryCluster implements EngineEnvironment {
     return this.recordsOf(name)
   }
 
+  async hasDeletedRecords(_name: string): Promise<boolean> {
+    return false
+  }
+
   async createTopic({ name, partitionCount, replicationFactor, configs }: NewTopic): Promise<void> {
     this.#configs.set(name, configs)
     this.topics.set(name, { partitionCount, replicationFactor: replicationFactor ?? 1 })

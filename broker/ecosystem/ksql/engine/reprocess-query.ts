@@ -4,6 +4,7 @@ import type { Properties } from '../plan/plan-context.ts'
 import { REPARTITION_SETTING } from '../plan/plan-source.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { CatalogReader, PersistentQuery } from './catalog.ts'
+import { checkWholeTables } from './check-whole-tables.ts'
 import type { CatalogChange } from './command.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
 import { findCachedWriters, WITHOUT_CACHE } from './table-history.ts'
@@ -24,6 +25,11 @@ export async function reprocessQuery(
       id: query.id,
       properties: await settingsFor(query, { ...context, topics }),
     })
+  const sourceNames = new Set(queries.flatMap(({ sources }) => sources))
+  await checkWholeTables(
+    [...sourceNames].flatMap((name) => context.catalog.sources.get(name) ?? []),
+    context,
+  )
   const ids = queries.map(({ id }) => id)
   const outcome =
     topics.length > 0

@@ -25,7 +25,7 @@ import { CommandLog } from './command-log.ts'
 import { PersistentQueries } from './persistent-queries.ts'
 import { declareLogStream, findLogTopic, ProcessingLog } from './processing-log.ts'
 import { RegistryAccess } from './registry-access.ts'
-import { sampleTopic } from './sample-topic.ts'
+import { hasDeletedRecords, sampleTopic } from './sample-topic.ts'
 import { createSandbox } from './sandbox.ts'
 import type { ServerOptions } from './server-options.ts'
 
@@ -239,6 +239,7 @@ export class KsqlServer {
           ? { partitionCount: 1, replicationFactor: await topics.defaultReplicationFactor() }
           : null),
       sampleTopic: (name, recordCount) => this.#sampleTopic(name, recordCount),
+      hasDeletedRecords: (name) => hasDeletedRecords(this, name),
       createTopic: (topic) => topics.create(topic),
       configureTopic: (name, configs) => topics.configure(name, configs),
       readRetentionMs: (name) => topics.readRetentionMs(name),

@@ -1,4 +1,6 @@
 /** Starts a push query or a pull query. */
+
+import { checkWholeTables } from '../engine/check-whole-tables.ts'
 import type { CatalogReader, TablePullPlan } from '../engine/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { KsqlServer } from './ksql-server.ts'
@@ -7,6 +9,7 @@ import { ErrorTally } from './processing-log.ts'
 import { describeLosses } from './query-notices.ts'
 import { readNumber, toRunOptions } from './query-settings.ts'
 import { MAX_BATCH_ROWS, type ResultRow, type RowSource } from './row-source.ts'
+import { hasDeletedRecords } from './sample-topic.ts'
 import { runTopology, type Selection, WaitingRows } from './transient-query.ts'
 
 /** A pull query copies its rows at once, so that they are from one moment. */
@@ -57,6 +60,11 @@ export async function openSelect(server: KsqlServer, selection: Selection): Prom
     toRunOptions(properties).startAt === 'latest' &&
     [statement.joins[0], statement.groupBy, statement.partitionBy].every((clause) => !clause) &&
     server.engine.catalog.writersOf(plan.sourceNames[0] ?? '').length === 1
+  if (properties['auto.offset.reset'] !== 'latest' || statement.joins.length > 0)
+    await checkWholeTables(
+      plan.outline.sources.map((from) => from.source),
+      { environment: { hasDeletedRecords: (topic) => hasDeletedRecords(server, topic) }, properties },
+    )
   const source = await runTopology(server, plan, {
     ...selection,
     waiting,

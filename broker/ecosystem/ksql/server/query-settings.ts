@@ -1,5 +1,6 @@
 /** The settings of SET and of `streamsProperties` that decide how a query runs. */
 import type { RunOptions } from '../../streams/index.ts'
+import { PARTIAL_TABLES_SETTING } from '../engine/check-whole-tables.ts'
 import type { Properties } from '../engine/index.ts'
 import { suggestName } from '../language/suggest-name.ts'
 import { COUNT_CHANGES_SETTING } from '../plan/count-rows-once.ts'
@@ -11,6 +12,7 @@ import { KsqlError } from '../types/ksql-error.ts'
 const CHOICES = {
   'auto.offset.reset': ['latest', 'earliest'],
   'processing.guarantee': ['exactly_once_v2', 'exactly_once', 'at_least_once'],
+  [PARTIAL_TABLES_SETTING]: ['false', 'true'],
   [SKIP_SETTING]: ['false', 'true'],
   [COUNT_CHANGES_SETTING]: ['false', 'true'],
 } as const

@@ -49,6 +49,11 @@ export async function sampleTopic(
   }
 }
 
+/** True if a partition no longer starts at its first offset. @throws KsqlError */
+export async function hasDeletedRecords(server: WithClient, topic: string): Promise<boolean> {
+  return (await findRanges(server, topic)).some(({ from }) => from > 0)
+}
+
 /** Returns the committed range of each partition. @throws KsqlError */
 export async function findRanges({ parts: { client } }: WithClient, topic: string) {
   const { topics } = await client.metadata({ fresh: true })

@@ -16,6 +16,7 @@ export function createSandbox(real: EngineEnvironment): EngineEnvironment {
     ...real,
     describeTopic: async (name) => (topics.has(name) ? (topics.get(name) ?? null) : real.describeTopic(name)),
     sampleTopic: async (name, recordCount) => (topics.has(name) ? [] : real.sampleTopic(name, recordCount)),
+    hasDeletedRecords: async (name) => !topics.has(name) && real.hasDeletedRecords(name),
     createTopic: async ({ name, partitionCount, replicationFactor }) =>
       void topics.set(name, { partitionCount, replicationFactor: replicationFactor ?? 1 }),
     deleteTopic: async (name, deletedSubjects) => {
