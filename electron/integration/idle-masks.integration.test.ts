@@ -37,6 +37,15 @@ it(
     const { status, stdout, stderr } = await fixture.run(['connectors', 'create', file, '--yes'])
     expect(stdout + stderr).toContain('The nearest column is public.people.email.')
     expect(status).not.toBe(0)
+    const createInSql = ({ name, ...settings }: ConnectorConfig) => {
+      const properties = Object.entries(settings).map((pair) => `'${pair.join("' = '")}'`)
+      return fixture.run([
+        'ksql',
+        `CREATE SOURCE CONNECTOR ${name} WITH (${properties.join(', ')});`,
+        '--yes',
+      ])
+    }
+    expect((await createInSql(config)).stderr).toContain('The nearest column is public.people.email.')
     const list = await connect.list(worker, context)
     expect(list.connectors).toEqual([])
 
@@ -55,5 +64,13 @@ it(
     expect(await findProblem({})).toBeNull()
     expect(await findProblem({ [MASK]: 'public.people.mail' })).toContain('matches no column')
     expect(await findProblem({ [MASK]: 'public.people.email' })).toBeNull()
+    const created = await createInSql({
+      ...config,
+      name: 'fixed',
+      'slot.name': 'fixed',
+      'topic.prefix': 'fixed',
+      [MASK]: 'public.people.email',
+    })
+    expect(created.status, created.stderr).toBe(0)
   },
 )

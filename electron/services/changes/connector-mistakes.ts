@@ -1,15 +1,13 @@
 /** Asks Loupe's worker whether the database proves that a mask or an exclusion of a connector hides nothing. */
 import { z } from 'zod'
 import { AssertionError } from '#broker/base/assert'
+import { hasHidingSetting } from '#broker/base/hiding-settings'
 import type { ClusterChange } from '#contract/changes'
 import { ServerFinding } from '#contract/connect'
 import { listChangedSettings } from '#contract/logic/connect/connector-secrets'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 
 type SaveConnector = Extract<ClusterChange, { type: 'saveConnector' }>
-
-/** Only a config with one of these is worth a connection to its database. */
-const HIDING_SETTING = /^column\.(mask|truncate)\.|^(column|table)\.(exclude\.list|blacklist)$/
 
 const Inspection = z.object({
   findings: z.array(ServerFinding.extend({ isMistake: z.boolean().optional() })),
@@ -20,7 +18,7 @@ export async function findConnectorMistake(
   change: SaveConnector,
   context: ChangeContext,
 ): Promise<string | null> {
-  if (!Object.keys(change.config).some((name) => HIDING_SETTING.test(name))) return null
+  if (!hasHidingSetting(change.config)) return null
   try {
     return (await listMistakes(change, context)).join(' ') || null
   } catch (error) {

@@ -1,7 +1,8 @@
 /** The statements about connectors, which the server passes on to Kafka Connect. */
 import { z } from 'zod'
+import { hasHidingSetting } from '../../../base/hiding-settings.ts'
 import type { ServiceRequest } from '../../../http/service-client.ts'
-import { nullIfNotFound } from '../../../http/service-error.ts'
+import { nullIfNotFound, ServiceError } from '../../../http/service-error.ts'
 import type { Literal, Property, StatementOf } from '../language/ast.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { Answer } from './answer.ts'
@@ -20,6 +21,11 @@ const Connectors = z.record(
 const Plugins = z.array(z.object({ class: z.string(), type: z.string(), version: z.string() }))
 const Completion = z.object({
   additions: z.array(z.object({ settings: z.record(z.string(), z.string()), reason: z.string() })),
+})
+const Inspection = z.object({
+  findings: z.array(
+    z.object({ text: z.string(), fix: z.string().nullish(), isMistake: z.boolean().optional() }),
+  ),
 })
 const OldOffsets = z.object({ hasOffsets: z.boolean() })
 
@@ -50,6 +56,8 @@ export async function createConnector(
   const added = additions.flatMap(({ settings }) => Object.entries(settings))
   const startsOver = offsets === 'start-over' && hasOffsets !== false
   const config = { ...draft, ...Object.fromEntries(added) }
+  const mistakes = await listMistakes(server, { ...config, name: name.text })
+  if (mistakes.length > 0) throw new KsqlError(mistakes.join(' '), name.span)
   const body = { name: name.text, config, ...(startsOver && { initial_state: 'STOPPED' }) }
   const info = await call(server, { method: 'POST', path: 'connectors', body })
   if (startsOver) await startOver(server, name.text)
@@ -58,6 +66,20 @@ export async function createConnector(
     entity: { '@type': 'connector_info', info },
     message: `Created the connector ${name.text}.${note}`,
   }
+}
+
+/** Returns the masks and exclusions that the database proves to hide nothing. */
+async function listMistakes(server: KsqlServer, config: Record<string, string>): Promise<string[]> {
+  if (!hasHidingSetting(config)) return []
+  const reply = await call(server, { method: 'POST', path: 'loupe/inspect', body: { config } }).catch(
+    (error: unknown) => {
+      const cause = error instanceof KsqlError ? error.cause : null
+      if (cause instanceof ServiceError && cause.status === 400) return null // the creation reports an invalid config
+      throw error
+    },
+  )
+  const findings = Inspection.nullable().parse(reply)?.findings ?? []
+  return findings.flatMap(({ isMistake, text, fix }) => (isMistake ? `${text} ${fix}` : []))
 }
 
 /** Connect resets only the offsets of a connector that exists and is stopped. */
