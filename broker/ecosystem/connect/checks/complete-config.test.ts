@@ -49,19 +49,28 @@ describe('null', () => {
     expect(add(file, JAVA)).toEqual({})
   })
 
-  it('is kept by Avro, and by each transform that reads the setting on Java', () => {
+  it('is kept by Avro, and by each transform that reads the setting on its worker', () => {
     const config = {
       ...file,
       'value.converter': 'io.confluent.connect.avro.AvroConverter',
-      transforms: 'a,b,c',
+      transforms: 'a,b,c,d',
       'transforms.a.type': 'ReplaceField$Value',
       'transforms.b.type': 'Flatten$Value',
       'transforms.c.type': 'RegexRouter',
+      'transforms.d.type': 'io.debezium.transforms.outbox.EventRouter',
     }
-    expect(add(config)).toEqual({
+    const onJava = {
       'value.converter.ignore.default.for.nullables': 'true',
       'transforms.a.replace.null.with.default': 'false',
+    }
+    expect(add(config, JAVA)).toEqual(onJava)
+    expect(add(config)).toEqual({
+      ...onJava,
+      'transforms.b.replace.null.with.default': 'false',
+      'transforms.d.replace.null.with.default': 'false',
     })
+    const remarks = checkConfig({ ...config, ...add(config) }).filter(({ id }) => id === 'keptNull')
+    expect(remarks.map(({ level }) => level)).toEqual(['advice', 'advice'])
   })
 })
 

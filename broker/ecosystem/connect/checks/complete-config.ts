@@ -92,7 +92,8 @@ export function listPublicationNames(config: Config): string[] {
   return name === undefined ? [toOwnPublication(view.config), DEFAULT_PUBLICATION] : [name]
 }
 
-function keepNulls(view: ConfigView, { workerConverters }: CompletionFacts, rawConfig: Config): Config {
+function keepNulls(view: ConfigView, facts: CompletionFacts, rawConfig: Config): Config {
+  const { workerConverters } = facts
   // Java reads the settings of a converter only if the connector names the converter.
   const canName = workerConverters !== null && !Object.hasOwn(rawConfig, 'value.converter')
   const named = canName ? nameConverter(view, 'value.converter') : {}
@@ -101,7 +102,7 @@ function keepNulls(view: ConfigView, { workerConverters }: CompletionFacts, rawC
     ({ plugin, shortName }) =>
       plugin?.type === 'transformation' &&
       plugin.config.some(({ name }) => name === REPLACE_NULL) &&
-      !IGNORES_NULL_SETTING_ON_JAVA.test(shortName),
+      (runsInLoupe(view, facts) || !IGNORES_NULL_SETTING_ON_JAVA.test(shortName)),
   )
   return {
     ...(/(^|\.)Json(Converter)?$/.test(converter) && {

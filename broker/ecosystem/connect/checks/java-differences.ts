@@ -173,13 +173,13 @@ export const JAVA_DIFFERENCES = {
     ]),
   },
   keptNull: {
-    level: 'warning',
+    level: 'advice',
     text: 'Java’s `Flatten` and `EventRouter` ignore `replace.null.with.default=false`.',
+    matcher: /: null ≠/,
     find: inSteps(/^(Flatten|EventRouter)/, ({ own, prefix }) => [
       isSetTo(own[REPLACE_NULL], 'false') && {
         setting: REPLACE_NULL,
         message: ignored(prefix + REPLACE_NULL, ', so null becomes the default of its field'),
-        fix: { [REPLACE_NULL]: '' },
       },
     ]),
   },
