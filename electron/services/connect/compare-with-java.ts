@@ -11,6 +11,7 @@ import type { ConfigFix, Connector, ConnectorConfig, ConnectorSetting } from '#c
 import { AppError } from '#contract/errors'
 import { CONNECTOR_MASK, STORED_SECRET } from '#contract/logic/connect/connector-secrets'
 import type { ConnectCall } from './connect-call.ts'
+import { summarizeJava } from './java-summary.ts'
 import { readWarnings } from './read-connectors.ts'
 
 const MAX_LABEL_VALUE_CHARACTERS = 25
@@ -57,9 +58,11 @@ export function toFix({ fix, message }: ConfigRemark): ConfigFix | null {
 
 /** Returns the fixes for the warnings of a running connector. */
 export async function listFixes(call: ConnectCall, { config, caveats }: Connector): Promise<ConfigFix[]> {
-  return checkConfig(config, (await readWorkerConverters(call)) ?? {})
-    .filter((remark) => caveats.some(({ message }) => message === remark.message))
-    .flatMap((remark) => toFix(remark) ?? [])
+  const converters = await readWorkerConverters(call)
+  return [
+    ...checkConfig(config, converters ?? {}).flatMap((remark) => toFix(remark) ?? []),
+    ...(summarizeJava(config, converters)?.fixes ?? []),
+  ].filter(({ reason }) => caveats.some(({ message }) => message === reason))
 }
 
 /** Returns the config for a file. That of a Java worker stays as it is, because it already runs there. */

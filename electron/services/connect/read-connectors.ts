@@ -16,6 +16,7 @@ import type { ConnectClient } from '../shared/connect/connect-client.ts'
 import { connectorPath, InfoReply } from '../shared/connect/connect-client.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
+import { summarizeJava, withSummary } from './java-summary.ts'
 import { readSinkLags } from './read-sink-lags.ts'
 
 const UNKNOWN_LAG = approximate(
@@ -132,6 +133,9 @@ function toConnector(
     const { cause, advice } = explainFailure(trace, { config, type })
     return trace === '' ? null : { cause, advice, trace, record }
   }
+  // The default converters change only the fixes of the summary.
+  const hasWarnings = extras?.some(({ warnings = [] }) => warnings.length > 0)
+  const summary = hasWarnings && !isJava ? summarizeJava(config, {}) : null
   const tasks = (status?.tasks ?? []).map(({ id, state, worker_id, trace }) => {
     const extra = extras?.find((task) => task.id === id)
     return {
@@ -144,7 +148,10 @@ function toConnector(
       changedCount: extra?.changedCount ?? null,
       unflushedCount: extra?.unflushedCount ?? null,
       restartCount: extra?.restartCount ?? null,
-      caveats: (extra?.warnings ?? []).map((text) => toCaveat(hide(text), isAboutJava(text))),
+      caveats: withSummary(
+        (extra?.warnings ?? []).map((text) => toCaveat(hide(text), isAboutJava(text))),
+        summary,
+      ),
       log: (extra?.log ?? []).map(({ timeMs, text }) => ({ timeMs, text: hide(text) })),
     }
   })

@@ -7,6 +7,7 @@ import type { ConnectClient } from '../shared/connect/connect-client.ts'
 import { listRemarks, readWorkerConverters, toCaveat, toFix } from './compare-with-java.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 import { hasOriginal, offerLocalhost, offerOriginal } from './find-offers.ts'
+import { summarizeJava, withSummary } from './java-summary.ts'
 
 const Plugins = z.array(z.object({ class: z.string(), type: z.string(), version: z.string().nullish() }))
 
@@ -71,16 +72,23 @@ export async function validateDraft(call: ConnectCall, draft: ConnectorConfig) {
   })
   const [unsupported] = result.unsupported ?? []
   const original = unsupported?.original_class ?? undefined
-  const fixes = remarks.flatMap((remark) => (remark.level === 'warning' && toFix(remark)) || [])
+  const summary = summarizeJava(draft, converters)
+  const fixes = remarks.flatMap(
+    (remark) => (remark.level === 'warning' && !summary?.messages.has(remark.message) && toFix(remark)) || [],
+  )
   return {
     settings,
     problem: result.problem,
-    caveats: settings.flatMap(({ caveats }) => caveats),
+    caveats: withSummary(
+      settings.flatMap(({ caveats }) => caveats),
+      summary,
+    ),
     offers: [
       ...localhost,
       ...(converters !== null && unsupported !== undefined && hasOriginal(draft)
         ? [offerOriginal(draft, { converters, ...(await readJavaFacts(call)) }, original)]
         : []),
+      ...(summary?.fixes ?? []),
       // The settings of one converter share their fix.
       ...new Map(fixes.map((fix) => [JSON.stringify(fix.settings), fix])).values(),
     ],
