@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { ChangePreview, ClusterChange } from './changes.ts'
-import { ConnectUrlChoice } from './connect.ts'
+import { ConnectUrlChoice, OldOffsetsChoice } from './connect.ts'
 import { mutation, query } from './define.ts'
 import { Confirmation, ConnectionId } from './values.ts'
 
@@ -90,6 +90,8 @@ export const configFiles = {
       paths: z.array(FilePath).max(MAX_CONFIG_FILES).optional(),
       /** Without it, the plan is refused if a password cannot be compared. */
       passwords: PasswordChoice.optional(),
+      /** Without it, the plan is refused if a new connector would continue at the offsets of a deleted one. */
+      offsets: OldOffsetsChoice.optional(),
       /** Set for a local cluster that has just started from these files. Topics are fitted to it. */
       localBrokerCount: z.int().min(1).optional(),
     }),

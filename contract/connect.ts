@@ -250,6 +250,10 @@ export const connect = {
       offsets: OldOffsetsChoice.optional(),
       /** True if no user has reviewed the config, so that no password may be sent to its database. */
       isUnreviewed: z.boolean().optional(),
+      /** The connectors and the compacted topics that the same plan defines, and that may not exist yet. */
+      planned: z
+        .object({ configs: z.array(ConnectorConfig), compactedTopics: z.array(z.string()) })
+        .optional(),
     }),
     output: ConfigCompletion,
   }),

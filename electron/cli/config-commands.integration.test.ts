@@ -1,7 +1,11 @@
+import { once } from 'node:events'
 import fs from 'node:fs'
+import http from 'node:http'
+import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 
 const GUIDE = fs.readFileSync(path.join(import.meta.dirname, '../../docs/guides/config-as-code.md'), 'utf8')
@@ -195,7 +199,52 @@ it('says that a port which closes the connection can require a login', async () 
 })
 
 it('warns that an exported connector has a setting which Java ignores', async () => {
-  const config = { 'kafka.topic': 'made-up', quickstart: 'users', 'value.converter.schemas.enable': false }
+  const config = { 'kafka.topic': 'made-up', quickstart: 'users', 'key.converter.schemas.enable': false }
   await run('apply - --yes', resource('KafkaConnector', 'made-up', { class: 'DatagenConnector', config }))
   expect((await run('export-config --only connector:made-up')).stderr).toContain('made-up: On Java')
+})
+
+it('completes new connectors from the objects of the same files, and keeps their settings', async () => {
+  const server = http
+    .createServer((_, reply) => reply.end('{"version":{"number":"3.5.0"}}'))
+    .listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo // it listens on TCP
+  const sink = (name: string, topics: string) =>
+    resource('KafkaConnector', name, {
+      class: 'io.aiven.kafka.connect.opensearch.OpensearchSinkConnector',
+      state: 'stopped',
+      config: { topics, 'connection.url': `http://127.0.0.1:${port}` },
+    })
+  const text =
+    resource('KafkaTopic', 'prices', { config: { 'cleanup.policy': 'compact' } }) + sink('prices', 'prices')
+  expect(await listActions('apply - --yes', text)).toEqual(['Create topic prices', 'Create connector prices'])
+  expect((await run('export-config --only connector:prices')).stdout).toContain(
+    'behavior.on.null.values: delete',
+  )
+  expect(await listActions('plan - --exit-code', text)).toEqual([])
+  expect(await listActions('apply - --yes', sink('prices', 'prices,other'))).toEqual([
+    'Change connector prices',
+  ])
+  expect((await run('export-config --only connector:prices')).stdout).toContain(
+    'behavior.on.null.values: delete',
+  )
+})
+
+it('asks about the offsets of a deleted connector, and starts over', async () => {
+  const config = { 'kafka.topic': 'thrice', quickstart: 'users', iterations: 3, 'max.interval': 1 }
+  const text = resource('KafkaConnector', 'thrice', { class: 'DatagenConnector', config })
+  const countRecords = async () =>
+    (await run('consume thrice --format json')).stdout.trim().split('\n').length
+  await listActions('apply - --yes', text)
+  await expect.poll(countRecords, { timeout: WAIT_TIMEOUT_MS }).toBe(3)
+  await run('connectors delete thrice --yes')
+  const refused = await run('apply - --yes', text)
+  expect(refused.status).not.toBe(0)
+  expect(refused.stderr).toMatch(/thrice.*--offsets continue.*--offsets start-over/s)
+  expect((await run('plan - --offsets start-over', text)).stdout).toMatch(/offsets .* discarded/)
+  expect(await listActions('apply - --yes --offsets start-over', text)).toEqual(['Create connector thrice'])
+  await expect.poll(countRecords, { timeout: WAIT_TIMEOUT_MS }).toBe(6)
+  expect(await listActions('apply - --yes --offsets start-over', text)).toEqual([])
 })

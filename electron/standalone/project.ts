@@ -65,6 +65,8 @@ export async function openProject(
           prune: [],
           // The files describe this cluster, and a start has no plan that must stay empty.
           passwords: 'set',
+          // A start cannot ask. Reading everything again can repeat records, but never leaves any out.
+          offsets: 'start-over',
           localBrokerCount: cluster.brokers.length,
         })
         warn([

@@ -7,7 +7,7 @@
  * `connectors/mirror/`, and `broker/launch/run-mirror.ts` runs a MirrorMaker 2 file.
  */
 export { type ConfigRemark, checkConfig, toPortableConfig } from './checks/check-config.ts'
-export { type Addition, completeConfig } from './checks/complete-config.ts'
+export { type Addition, completeConfig, type PlannedObjects, withPlanned } from './checks/complete-config.ts'
 export { JAVA_DIFFERENCES } from './checks/java-differences.ts'
 export {
   CheckedSide,

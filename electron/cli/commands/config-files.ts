@@ -12,6 +12,7 @@ import {
   PasswordChoice,
   parseScope,
 } from '#contract/config-files'
+import { OldOffsetsChoice } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { summarizeProblems } from '#contract/logic/changes/change-results'
 import { UsageError } from '../../flags/options.ts'
@@ -52,6 +53,11 @@ const PLAN_FLAGS = {
   passwords: choiceFlag(
     'what to do with a password in a Secret that cannot be compared',
     PasswordChoice.options,
+    undefined,
+  ),
+  offsets: choiceFlag(
+    'what new connectors do with the offsets of deleted ones',
+    OldOffsetsChoice.options,
     undefined,
   ),
   ...CONNECT_FLAGS,
@@ -116,7 +122,8 @@ async function readPlan(call: ClusterCall<typeof PLAN_FLAGS>): Promise<ConfigPla
     files.push({ name: name === '-' ? 'stdin' : name, text: await readUserFile(name, terminal) })
   const paths = call.args.filter((name) => name !== '-').map((name) => path.resolve(name))
   const input = { connectionId, connectUrl: flags['connect-url'], files, paths, prune: flags.prune }
-  const result = await client.configFiles.plan({ ...input, passwords: flags.passwords }, call.options)
+  const { passwords, offsets } = flags
+  const result = await client.configFiles.plan({ ...input, passwords, offsets }, call.options)
   terminal.report(result.caveats)
   for (const step of result.manualSteps) terminal.note(step)
   terminal.report(listCaveats(result.steps))

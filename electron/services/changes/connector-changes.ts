@@ -92,7 +92,9 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
         state,
         action: 'Create connector',
         after: format(config),
-        lines,
+        lines: change.startsOver
+          ? [...lines, { property: 'offsets', before: 'of the deleted connector', after: 'discarded' }]
+          : lines,
         consequence: change.startsOver
           ? 'The offsets of the deleted connector with this name are discarded, and an undo does not restore them.'
           : await describeOldOffsets(worker, config),

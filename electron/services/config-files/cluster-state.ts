@@ -66,6 +66,8 @@ export interface ConnectorState {
   /** With the passwords of the secret store instead of the references to them. */
   readonly resolvedConfig?: ConnectorConfig
   readonly state: 'RUNNING' | 'PAUSED' | 'STOPPED'
+  /** Only a plan knows it. True to discard the offsets of a deleted connector with this name. */
+  readonly startsOver?: boolean
 }
 
 export interface RoleState {

@@ -327,8 +327,10 @@ function diffConnector(
   connectUrl: string | undefined,
 ): Finding[] {
   const target = { connector, connectUrl }
-  if (actual === undefined)
-    return [{ change: { type: 'saveConnector', ...target, config: wanted.config, createAs: wanted.state } }]
+  if (actual === undefined) {
+    const creation = { createAs: wanted.state, ...(wanted.startsOver && { startsOver: true }) }
+    return [{ change: { type: 'saveConnector', ...target, config: wanted.config, ...creation } }]
+  }
   // A placeholder matches any password.
   const isSame = (setting: string) => {
     const parts = wanted.config[setting]?.split(SECRET_PLACEHOLDER).filter((_, index) => index % 2 === 0)

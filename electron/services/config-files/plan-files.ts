@@ -4,12 +4,14 @@ import { topicConfigs } from '#broker/config/topic-configs'
 import { approximate } from '#contract/caveat'
 import { ClusterChange } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope, type PasswordChoice } from '#contract/config-files'
+import type { OldOffsetsChoice } from '#contract/connect'
 import { splitIntoBatches } from '#contract/logic/changes/change-batches'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import { THROTTLE_CONFIG } from '../shared/cluster/config-entries.ts'
 import { findOwnPrincipal, type OwnPrincipal } from '../shared/rights/own-principal.ts'
 import { type ClusterState, type ObjectFilter, toScopeFilter, toVersionName } from './cluster-state.ts'
 import { findRotatedUsers } from './compare-passwords.ts'
+import { completeConnectors } from './complete-connectors.ts'
 import { type Difference, diffStates } from './diff-states.ts'
 import { findKeptObjects } from './find-kept-objects.ts'
 import { findLockout } from './find-lockout.ts'
@@ -29,11 +31,13 @@ export async function planFiles(
     prune,
     paths = [],
     passwords,
+    offsets,
     localBrokerCount,
   }: {
     readonly prune: readonly ObjectScope[]
     readonly paths?: readonly string[] | undefined
     readonly passwords?: PasswordChoice | undefined
+    readonly offsets?: OldOffsetsChoice | undefined
     readonly localBrokerCount?: number | undefined
   },
 ): Promise<ConfigPlan> {
@@ -85,7 +89,8 @@ export async function planFiles(
   } = await resolveSchemas(cluster, files, actual)
   plan.problems.push(...refuseKeptPasswords(files, actual), ...problems)
   warnings.push(...actual.warnings, ...ofSchemas)
-  const wanted = { ...files.state, schema: schemas }
+  const connectors = await completeConnectors(cluster, { wanted: files.state, actual }, offsets)
+  const wanted = { ...files.state, schema: schemas, connector: connectors }
   const rotatedUsers = await findRotatedUsers(cluster, { wanted, actual }, passwords)
   const own = await readOwnPrincipal(cluster, actual)
   const changes: PlannedChange[] = []

@@ -1,7 +1,13 @@
 /** Prepares the config that the form, the command or an assistant wants to save. */
 import { z } from 'zod'
 import { KafkaError } from '#broker'
-import { type Addition, completeConfig, listCompactedTopics } from '#broker/ecosystem/connect/index'
+import {
+  type Addition,
+  completeConfig,
+  listCompactedTopics,
+  type PlannedObjects,
+  withPlanned,
+} from '#broker/ecosystem/connect/index'
 import { ConfigCompletion, type ConnectorConfig, type OldOffsetsChoice } from '#contract/connect'
 import { refusal } from '#contract/errors'
 import { askLoupeWorker, readHasOldOffsets } from '../shared/connect/old-offsets.ts'
@@ -16,9 +22,10 @@ export async function completeConnector(
     readonly config: ConnectorConfig
     readonly offsets?: OldOffsetsChoice | undefined
     readonly isUnreviewed?: boolean | undefined
+    readonly planned?: PlannedObjects | undefined
   },
 ): Promise<ConfigCompletion> {
-  const { config, offsets } = input
+  const { config, offsets, planned } = input
   const name = config['name']?.trim() ?? ''
   const isNew = name !== '' && (await call.rest.readConfig(name)) === null
   const hasOffsets = isNew && (await readHasOldOffsets(call, { ...config, name }))
@@ -31,7 +38,7 @@ export async function completeConnector(
       ],
     )
   const checksDatabase = isNew && !input.isUnreviewed && Boolean(config['database.hostname'])
-  const additions = await readAdditions(call, { ...config, name }, { checksDatabase })
+  const additions = await readAdditions(call, { ...config, name }, { checksDatabase, planned })
   return {
     settings: toSettings(additions),
     additions: isNew ? additions : [],
@@ -51,9 +58,12 @@ export async function readDraft(
 async function readAdditions(
   call: ConnectCall,
   config: ConnectorConfig,
-  { checksDatabase }: { readonly checksDatabase: boolean },
+  {
+    checksDatabase,
+    planned,
+  }: { readonly checksDatabase: boolean; readonly planned?: PlannedObjects | undefined },
 ): Promise<Addition[]> {
-  const body = { config: checksDatabase ? await prepareDraft(call, config) : config, checksDatabase }
+  const body = { config: checksDatabase ? await prepareDraft(call, config) : config, checksDatabase, planned }
   const reply = await askLoupeWorker(call.rest, Reply, { path: 'loupe/complete', body })
   if (reply !== null) return reply.additions
   const connectors = Object.entries(await call.rest.readAll(['topics'])).flatMap(
@@ -64,7 +74,8 @@ async function readAdditions(
     if (error instanceof KafkaError) return [] // the worker can be reachable while the brokers are not
     throw error
   })
-  return completeConfig(config, { workerConverters: null, connectors, compactedTopics, database: null })
+  const facts = { workerConverters: null, connectors, compactedTopics, database: null }
+  return completeConfig(config, withPlanned(facts, config['name'] ?? '', planned))
 }
 
 function toSettings(additions: readonly Addition[]): ConnectorConfig {

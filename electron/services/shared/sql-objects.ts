@@ -11,6 +11,8 @@ export interface SqlObject {
   /** The streams and tables that must exist first. */
   readonly needs: readonly string[]
   readonly isInsert: boolean
+  /** The topic that CREATE TABLE … AS SELECT writes, which is compacted. */
+  readonly tableTopic?: string
 }
 
 /** @throws KsqlError for a mistake, and for a statement that defines no object. */
@@ -32,12 +34,15 @@ export function parseSqlObject(script: string, span: Span = { start: 0, end: scr
   const tokens = tokenize(body).filter(({ kind, raw }) => kind !== 'end' && raw !== ';')
   const queryId =
     isInsert && node.properties.length > 0 ? ` AS ${tokens.find(({ kind }) => kind === 'string')?.text}` : ''
+  const topic = node.properties.find(({ name }) => name.toUpperCase() === 'KAFKA_TOPIC')?.value
   return {
     name: isInsert ? `${node.target.text} FROM ${sources.join(', ')}${queryId}` : node.name.text,
     statement: `${body.slice(0, tokens.at(-1)?.span.end)};`,
     fingerprint: JSON.stringify(tokens.map((token) => (token.kind === 'string' ? token.raw : token.text))),
     needs: isInsert ? [node.target.text, ...sources] : sources,
     isInsert,
+    ...(node.kind === 'createAsSelect' &&
+      node.sourceKind === 'TABLE' && { tableTopic: topic?.kind === 'string' ? topic.value : node.name.text }),
   }
 }
 

@@ -167,6 +167,7 @@ async function planFiles(
     connectionId,
     files: [{ name: 'f', text }],
     prune: prunes ? scopes : [],
+    offsets: 'continue', // a run creates its connector again and again
   })
   assert.deepEqual(problems, [])
   return steps

@@ -84,6 +84,32 @@ export function completeConfig(config: Config, facts: CompletionFacts): Addition
     .filter(({ settings }) => Object.keys(settings).length > 0)
 }
 
+/** What one plan creates together with a connector. */
+export interface PlannedObjects {
+  readonly configs: readonly Config[]
+  readonly compactedTopics: readonly string[]
+}
+
+/** Returns the facts as they will be after a plan. The connector `name` stays as it is, so that it can still be new. */
+export function withPlanned(
+  facts: CompletionFacts,
+  name: string,
+  planned: PlannedObjects | undefined,
+): CompletionFacts {
+  if (planned === undefined) return facts
+  const connectors = new Map(facts.connectors.map((each) => [each.config['name'], each]))
+  for (const config of planned.configs) {
+    const known = connectors.get(config['name'])
+    if (config['name'] !== name)
+      connectors.set(config['name'], { config: { ...known?.config, ...config }, topics: known?.topics ?? [] })
+  }
+  return {
+    ...facts,
+    connectors: [...connectors.values()],
+    compactedTopics: [...facts.compactedTopics, ...planned.compactedTopics],
+  }
+}
+
 /** Returns the publications whose existence matters to `completeConfig`. Empty unless the config captures PostgreSQL. */
 export function listPublicationNames(config: Config): string[] {
   const view = toView(config, {})

@@ -3,9 +3,15 @@ import { HttpError } from '../../../http/http-error.ts'
 import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
-import { getJsonProperty } from '../../../serde/json-text/json-node.ts'
+import { getJsonProperty, type JsonNode } from '../../../serde/json-text/json-node.ts'
 import { listWorkerConverters } from '../checks/check-config.ts'
-import { completeConfig, listPublicationNames, type PublicationFacts } from '../checks/complete-config.ts'
+import {
+  completeConfig,
+  listPublicationNames,
+  type PlannedObjects,
+  type PublicationFacts,
+  withPlanned,
+} from '../checks/complete-config.ts'
 import { hasGroupOffsets, listCompactedTopics } from '../runtime/sink-facts.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
 import type { Config } from '../settings.ts'
@@ -29,13 +35,16 @@ export function creationRoutes(worker: ConnectWorker): HttpRoute[] {
           config: { ...topics.configOf(name), name },
           topics: topics.activeTopicsOf(name).map(([topic]) => topic),
         }))
-        const additions = completeConfig(config, {
+        const facts = {
           workerConverters: listWorkerConverters(options.properties),
           connectors,
           compactedTopics: await listCompactedTopics(client, config),
           database: checksDatabase ? await readPublicationFacts(worker, request, config) : null,
+        }
+        const planned = readPlanned(getJsonProperty(body, 'planned'))
+        return jsonReply({
+          additions: completeConfig(config, withPlanned(facts, config['name'] ?? '', planned)),
         })
-        return jsonReply({ additions })
       },
     },
     {
@@ -52,6 +61,19 @@ export function creationRoutes(worker: ConnectWorker): HttpRoute[] {
       },
     },
   ]
+}
+
+function readPlanned(node: JsonNode | undefined): PlannedObjects {
+  const readItems = (name: string) => {
+    const list = node && getJsonProperty(node, name)
+    return list?.kind === 'array' ? list.items : []
+  }
+  return {
+    configs: readItems('configs').map((item) => withoutNulls(readSettingValues(item))),
+    compactedTopics: readItems('compactedTopics').flatMap((item) =>
+      item.kind === 'string' ? item.value : [],
+    ),
+  }
 }
 
 /** Returns null for another connector, and if the database cannot be checked. */

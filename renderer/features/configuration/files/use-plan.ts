@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { PasswordChoice } from '#contract/config-files'
+import { OldOffsetsChoice } from '#contract/connect'
 import { splitConnectUrls } from '#contract/connections'
 import type { Choice } from '#contract/errors'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -20,9 +21,11 @@ export function usePlan(files: readonly OpenFile[], readFiles: () => Promise<Ope
     prune: '',
   })
   // A choice applies to one plan.
-  const [request, setRequest] = useState<{ readonly id: string; readonly passwords?: PasswordChoice } | null>(
-    null,
-  )
+  const [request, setRequest] = useState<{
+    readonly id: string
+    readonly passwords?: PasswordChoice
+    readonly offsets?: OldOffsetsChoice
+  } | null>(null)
   const { data, error, isFetching } = useQuery({
     queryKey: [...connectionKey(connectionId), 'configFiles', request],
     queryFn: async ({ signal }) => {
@@ -30,6 +33,7 @@ export function usePlan(files: readonly OpenFile[], readFiles: () => Promise<Ope
       const input = {
         ...options,
         passwords: request?.passwords,
+        offsets: request?.offsets,
         paths: path === null ? [] : [path],
         connectionId,
         prune: parseScopes(options.prune),
@@ -55,8 +59,14 @@ export function usePlan(files: readonly OpenFile[], readFiles: () => Promise<Ope
     options,
     setOptions,
     start: () => setRequest({ id: crypto.randomUUID() }),
-    choose: ({ value }: Choice) =>
-      setRequest({ id: crypto.randomUUID(), passwords: PasswordChoice.parse(value) }),
+    choose: ({ option, value }: Choice) =>
+      setRequest({
+        ...request,
+        id: crypto.randomUUID(),
+        ...(option === 'offsets'
+          ? { offsets: OldOffsetsChoice.parse(value) }
+          : { passwords: PasswordChoice.parse(value) }),
+      }),
     cancel: () => setRequest(null),
   }
 }
