@@ -119,6 +119,10 @@ export const MirrorStatus = z.object({
       positions: z.array(GroupPosition),
     }),
   ),
+  /** The groups that have offsets in the topics, but that `groups` or `groups.exclude` leaves out. */
+  excludedGroupIds: z.array(z.string()),
+  /** False if further groups of the source can have offsets in the topics. */
+  hasReadAllGroups: z.boolean(),
   /** Gaps in the copy, sides that do not answer, and schema ids. */
   findings: z.array(ServerFinding.extend({ missingSchemaIds: z.array(z.int()).optional() })),
 })

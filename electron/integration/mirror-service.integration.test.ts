@@ -262,6 +262,15 @@ it('does not call a translation exact if the offset on the target is beyond it',
   await west.commit('billing', 'orders', 50)
 })
 
+it('names the group of a sink, which has offsets in its topics but is not mirrored', async () => {
+  await Promise.all([east.commit('connect-warehouse', 'orders', 20), east.commit('connect-other', 'big', 0)])
+  expect(await status()).toMatchObject({
+    groups: [{ groupId: 'billing' }],
+    excludedGroupIds: ['connect-warehouse'],
+    hasReadAllGroups: true,
+  })
+})
+
 it('refuses a topic that a mirror from another connection fills', async () => {
   const sourceId = await saveRemote('north', { bootstrapServers: east.bootstrapServers })
   const north = { name: 'north', sourceId, sourceAlias: 'north' }

@@ -134,9 +134,16 @@ export async function readBounds(
 
 /**
  * Returns the groups that have offsets in the topics of the mirror. A broker that has just started can list too few, so
- * the offsets of `knownIds` are read in any case.
+ * the offsets of `knownIds` are read in any case. With `findsExcluded`, it also names such groups that the mirror leaves out.
  */
-export function readGroups(view: MirrorView, side: SideName, knownIds: readonly string[] = []) {
+export function readGroups(
+  view: MirrorView,
+  side: SideName,
+  {
+    knownIds = [],
+    findsExcluded = false,
+  }: { knownIds?: readonly string[] | undefined; findsExcluded?: boolean } = {},
+) {
   const { names, signal } = view
   const options = { signal, timeoutMs: REQUEST_TIMEOUT_MS }
   return onSide(view, side, async () => {
@@ -145,12 +152,20 @@ export function readGroups(view: MirrorView, side: SideName, knownIds: readonly 
       listGroupsOfAllCoordinators(view.client(side), options),
       view.client(side).rights.findHidden(['groups'], signal),
     ])
-    const groups = listing.groups.filter(
-      ({ groupId, protocolType }) => /^(consumer|streams|)$/.test(protocolType) && names.copiesGroup(groupId),
+    const consumerGroups = listing.groups.filter(({ protocolType }) =>
+      /^(consumer|streams|)$/.test(protocolType),
     )
-    const groupIds = [...new Set([...knownIds, ...groups.map(({ groupId }) => groupId)])].sort()
-    const results = await admin.listGroupOffsets(groupIds.slice(0, MAX_GROUPS), options)
-    const offsets: GroupOffsets = results.flatMap(({ groupId, partitions }) => {
+    const groups = consumerGroups.filter(({ groupId }) => names.copiesGroup(groupId))
+    const groupIds = new Set([...knownIds, ...groups.map(({ groupId }) => groupId)].sort())
+    const otherIds = findsExcluded
+      ? consumerGroups
+          .map(({ groupId }) => groupId)
+          .filter((id) => !groupIds.has(id))
+          .sort()
+      : []
+    const allResults = await admin.listGroupOffsets([...groupIds, ...otherIds].slice(0, MAX_GROUPS), options)
+    const results = allResults.filter(({ groupId }) => groupIds.has(groupId))
+    const offsets: GroupOffsets = allResults.flatMap(({ groupId, partitions }) => {
       const entries = partitions.flatMap(({ topic: name, partition, offset }) => {
         const topic = side === 'source' ? name : names.toSourceTopic(name)
         return topic === null || !names.copiesTopic(topic) || offset < 0
@@ -162,13 +177,18 @@ export function readGroups(view: MirrorView, side: SideName, knownIds: readonly 
     const { name } = view.call[side]
     const failedCount = results.filter(({ error }) => error !== null).length + listing.failedBrokers.length
     return {
-      offsets,
+      offsets: offsets.filter(([groupId]) => groupIds.has(groupId)),
+      excludedGroupIds: offsets.map(([groupId]) => groupId).filter((groupId) => !groupIds.has(groupId)),
+      isComplete:
+        hidden.length + listing.failedBrokers.length === 0 &&
+        groupIds.size + otherIds.length <= MAX_GROUPS &&
+        allResults.every(({ error }) => error === null),
       activeGroupIds: groups
         .filter(({ state }) => !/^(empty|dead|)$/i.test(state))
         .map(({ groupId }) => groupId),
       caveats: [
         ...hidden.map(({ code, message }) => incomplete(code, `${name}: ${message}`)),
-        ...(groupIds.length > MAX_GROUPS
+        ...(groupIds.size > MAX_GROUPS
           ? [incomplete('limited', `Only the first ${MAX_GROUPS} groups of ${name} are read.`)]
           : []),
         ...(failedCount > 0 ? [incomplete('unreadable', `Some groups of ${name} cannot be read.`)] : []),

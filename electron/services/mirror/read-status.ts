@@ -76,6 +76,8 @@ export async function readStatus(view: MirrorView): Promise<MirrorStatus> {
       ),
     })),
     groups: toGroups(view, { source, target }, { partitions, lags }),
+    excludedGroupIds: source?.groups.excludedGroupIds ?? [],
+    hasReadAllGroups: source?.groups.isComplete ?? false,
     findings,
   }
 }
@@ -84,7 +86,7 @@ async function readSide(view: MirrorView, side: SideName) {
   const topics = await readTopics(view, side)
   const [bounds, groups] = await Promise.all([
     readBounds(view, side, topics.partitions),
-    readGroups(view, side),
+    readGroups(view, side, { findsExcluded: side === 'source' }),
   ])
   const silentCount = topics.partitions.length - bounds.size
   const silence =

@@ -75,7 +75,7 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
   const note = call.note ?? (await noteTarget(view))
   const [bounds, groups] = await Promise.all([
     readBounds(view, 'source', topics.partitions),
-    readGroups(view, 'source', call.groupIds),
+    readGroups(view, 'source', { knownIds: call.groupIds }),
   ])
   report = withStep(report, 'Translate the committed offsets')
   const [committed, checkpoints] = [new Map(note.committed), new Map(note.checkpoints)]

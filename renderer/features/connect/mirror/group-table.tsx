@@ -4,7 +4,9 @@ import type { GroupPosition, Mirror, MirrorStatus } from '#contract/mirror'
 import { MissingValue, OffsetText, Timestamp } from '../../../domain/values/values.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
+import { describeExcludedGroups, explainNoGroups } from './group-notes.ts'
 import { PartitionsToggle, Rows, SideLink, useSideName } from './mirror-parts.tsx'
 
 type Group = MirrorStatus['groups'][number]
@@ -28,7 +30,7 @@ export function GroupTable({ mirror, status }: { readonly mirror: Mirror; readon
         <h2>Group offsets</h2>
         <span className="muted truncate">
           {status.groups.length === 0
-            ? 'No group has offsets in these topics'
+            ? explainNoGroups(status)
             : `Where each group would resume on ${targetName}. The mirror ${mirror.syncsGroupOffsets ? 'commits' : 'does not commit'} them there.`}
         </span>
       </div>
@@ -38,6 +40,9 @@ export function GroupTable({ mirror, status }: { readonly mirror: Mirror; readon
             {(group) => <GroupRows key={group.groupId} mirror={mirror} {...group} />}
           </Rows>
         </PlainTable>
+      )}
+      {status.excludedGroupIds.length > 0 && (
+        <Notice tone="neutral">{describeExcludedGroups(status.excludedGroupIds)}</Notice>
       )}
     </section>
   )
