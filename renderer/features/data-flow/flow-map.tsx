@@ -160,8 +160,8 @@ export function FlowMap({
       {placed !== null && (
         <div className="flow-extent" style={{ width: placed.width * zoom, height: placed.height * zoom }}>
           <div className="flow-canvas" style={{ width: placed.width, height: placed.height, scale: zoom }}>
-            {placed.captions.map(({ left, text }) => (
-              <span key={left} className="flow-caption" style={{ left }}>
+            {placed.captions.map(({ left, top, text }) => (
+              <span key={`${left} ${top}`} className="flow-caption" style={{ left, top }}>
                 {text}
               </span>
             ))}

@@ -4,7 +4,8 @@ import { formatRateNumber } from '#contract/logic/text/format-bytes'
 import { formatCompact } from '#contract/logic/text/format-number'
 import { formatDelay } from '../../domain/groups/delay.tsx'
 import { GraphArrow } from '../../ui/graph.tsx'
-import type { PlacedEdge, PlacedGraph } from './map-geometry.ts'
+import type { PlacedGraph } from './map-geometry.ts'
+import type { PlacedEdge } from './placed-parts.ts'
 import type { TraceMarks } from './trace-steps.ts'
 
 /** From these rates on, an edge is drawn wider. */
@@ -31,7 +32,12 @@ export const MapEdges = memo(function MapEdges({
           data-trace={marks.edges.get(key)}
           data-idle={(edge.recordsPerSec === 0 && placed.height <= MAX_DOTTED_HEIGHT) || undefined}
         >
-          <GraphArrow path={path} end={end} width={widthOf(edge.recordsPerSec ?? 0)} />
+          <GraphArrow
+            path={path}
+            end={end}
+            pointsDown={placed.isVertical}
+            width={widthOf(edge.recordsPerSec ?? 0)}
+          />
         </g>
       ))}
       {placed.edges.map(

@@ -1,9 +1,10 @@
-/** Turns a layout into pixels: the columns spread over the available width. */
+/** Turns a layout into pixels: the columns spread over the available width, or become rows if they do not fit. */
 
-import type { FlowEdge } from '#contract/flow'
-import { edgeKey, type GraphNode } from './flow-graph.ts'
+import { edgeKey } from './flow-graph.ts'
 import { MAX_LABELLED_PORTS } from './layout.ts'
 import { sizeNodes } from './node-size.ts'
+import { placeRows } from './place-rows.ts'
+import type { PlacedEdge, PlacedNode } from './placed-parts.ts'
 import type { LaidOutGraph } from './use-layout.ts'
 
 const MAX_NODE_WIDTH = 300
@@ -16,34 +17,30 @@ const TOP = 36
 /** An edge bends within this distance from a column, and leaves the rest of the gap to its label. */
 const BEND_WIDTH = 40
 const LABEL_CHARACTER_WIDTH = 6
+const CAPTION_TOP = 8
+/** Columns that would have to shrink below this scale become rows, if the rows are narrower. */
+const MIN_COLUMN_SCALE = 0.85
+/** Rows are laid out in the thread of the UI, and a fuller row fits no window. */
+const MAX_ROW_NODES = 12
 
-export interface PlacedNode {
-  readonly node: GraphNode
-  readonly column: number
-  readonly left: number
-  readonly top: number
-  readonly height: number
-  /** True if the node has the height for its whole name. */
-  readonly wraps: boolean
+export function placeGraph(laidOut: LaidOutGraph, availableWidth: number) {
+  const columns = placeColumns(laidOut, availableWidth)
+  const members = Map.groupBy(columns.nodes, ({ column }) => column)
+  const widestCount = Math.max(...members.values().map(({ length }) => length))
+  const rows =
+    columns.width * MIN_COLUMN_SCALE > availableWidth && widestCount <= MAX_ROW_NODES
+      ? placeRows(laidOut.graph, availableWidth, widestCount)
+      : null
+  const isVertical = rows !== null && rows.width < columns.width
+  const { placeCaption, ...placed } = isVertical ? rows : columns
+  const captions = [...members].map(([column, nodes]) => ({
+    ...placeCaption(column),
+    text: captionOf(column, nodes),
+  }))
+  return { ...placed, captions, isVertical }
 }
 
-export interface PlacedEdge {
-  readonly key: string
-  readonly edge: FlowEdge
-  readonly target: GraphNode
-  readonly path: string
-  readonly isBackward: boolean
-  readonly end: { readonly x: number; readonly y: number }
-  /** Null if both ends have too many edges. */
-  readonly label: {
-    readonly x: number
-    readonly y: number
-    readonly anchor: 'start' | 'end'
-    readonly maxLength: number
-  } | null
-}
-
-export function placeGraph({ graph, layout }: LaidOutGraph, availableWidth: number) {
+function placeColumns({ graph, layout }: LaidOutGraph, availableWidth: number) {
   const { columnCount } = layout
   const innerWidth = availableWidth - 2 * MARGIN
   const { minWidth, lineCounts } = sizeNodes(graph.nodes.map(({ name }) => name))
@@ -89,14 +86,10 @@ export function placeGraph({ graph, layout }: LaidOutGraph, availableWidth: numb
     const path = `M${startX} ${startY}${middle}H${end.x - 5}`
     return [{ key: edgeKey(edge), edge, target: to.node, path, isBackward: route.isBackward, end, label }]
   })
-  const captions = [...Map.groupBy(nodes, ({ column }) => column)].map(([column, members]) => ({
-    left: leftOf(column),
-    text: captionOf(column, members),
-  }))
   return {
     nodes,
     edges,
-    captions,
+    placeCaption: (column: number) => ({ left: leftOf(column), top: CAPTION_TOP }),
     nodeWidth,
     width: leftOf(columnCount - 1) + nodeWidth + MARGIN,
     height: TOP + layout.height + MARGIN,
@@ -105,25 +98,26 @@ export function placeGraph({ graph, layout }: LaidOutGraph, availableWidth: numb
 
 export type PlacedGraph = ReturnType<typeof placeGraph>
 
-/** Left and Right follow an edge to the nearest node. Up and Down stay in the column. */
+/** The arrow keys along the flow follow an edge to the nearest node. The other two stay in the column or row. */
 export function findNeighbour(
-  { nodes, edges }: PlacedGraph,
+  { nodes, edges, isVertical }: PlacedGraph,
   current: PlacedNode,
   key: string,
 ): PlacedNode | undefined {
   const { id } = current.node
+  const followsEdge = (key === 'ArrowUp' || key === 'ArrowDown') === isVertical
+  const goesBack = key === 'ArrowUp' || key === 'ArrowLeft'
+  const offsetOf = ({ left, top }: PlacedNode) => (isVertical ? left - current.left : top - current.top)
   const linkedIds = new Set(
     edges.flatMap(({ edge }) =>
-      key === 'ArrowLeft' ? (edge.to === id ? edge.from : []) : edge.from === id ? edge.to : [],
+      goesBack ? (edge.to === id ? edge.from : []) : edge.from === id ? edge.to : [],
     ),
   )
-  const isCandidate = ({ node, column, top }: PlacedNode) => {
-    if (key === 'ArrowLeft' || key === 'ArrowRight') return linkedIds.has(node.id)
-    return column === current.column && (key === 'ArrowUp' ? top < current.top : top > current.top)
+  const isCandidate = (other: PlacedNode) => {
+    if (followsEdge) return linkedIds.has(other.node.id)
+    return other.column === current.column && (goesBack ? offsetOf(other) < 0 : offsetOf(other) > 0)
   }
-  return nodes
-    .filter(isCandidate)
-    .sort((a, b) => Math.abs(a.top - current.top) - Math.abs(b.top - current.top))[0]
+  return nodes.filter(isCandidate).sort((a, b) => Math.abs(offsetOf(a)) - Math.abs(offsetOf(b)))[0]
 }
 
 function captionOf(column: number, members: readonly PlacedNode[]): string {

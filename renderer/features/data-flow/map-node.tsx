@@ -2,8 +2,8 @@ import { memo } from 'react'
 import { StateDot } from '../../ui/badge.tsx'
 import { GraphNode } from '../../ui/graph.tsx'
 import { Name } from '../../ui/name/name.tsx'
-import type { PlacedNode } from './map-geometry.ts'
 import { NODE_KINDS } from './node-kinds.ts'
+import type { PlacedNode } from './placed-parts.ts'
 import type { NodeMark } from './trace-steps.ts'
 
 interface MapNodeProps {

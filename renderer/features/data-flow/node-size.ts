@@ -8,6 +8,8 @@ const WIDE = { minWidth: 204, columns: 24 }
 const MAX_LINES = 4
 
 export const LINE_HEIGHT = 16
+/** The line below a node's name, with the padding. */
+export const STATUS_HEIGHT = 22
 
 /** Nodes are wide if a name would need more than two narrow lines. A line count of 0 means that the name is cut. */
 export function sizeNodes(names: readonly string[]): {
@@ -20,7 +22,7 @@ export function sizeNodes(names: readonly string[]): {
 }
 
 /** Breaks the lines as `Name` lets the browser do. */
-function countLines(name: string, columns: number): number {
+export function countLines(name: string, columns: number): number {
   let [lineCount, used] = [1, 0]
   for (const word of name.split(/(?<=[._:/, -])/)) {
     const width = countColumns(word)

@@ -1,10 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { edgeKey, type FlowGraph } from './flow-graph.ts'
 import type { Layout, LayoutInput } from './layout.ts'
-import { LINE_HEIGHT, sizeNodes } from './node-size.ts'
-
-/** The line below a node's name, with the padding. */
-const STATUS_HEIGHT = 22
+import { LINE_HEIGHT, STATUS_HEIGHT, sizeNodes } from './node-size.ts'
 
 export interface LaidOutGraph {
   readonly graph: FlowGraph
