@@ -62,6 +62,7 @@ export function SaveDialog({ config: draft, base, current, ...handlers }: SaveDi
   return (
     <ChangeDialog
       name="connect/save"
+      width={680}
       {...handlers}
       title={`${current === null ? 'Create' : 'Change'} ${connector}`}
       confirmLabel={current === null ? 'Create' : 'Save and restart'}
