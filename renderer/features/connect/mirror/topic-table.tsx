@@ -103,7 +103,7 @@ function TopicRows({
             {topic}
           </SideLink>
         </td>
-        <td>
+        <td data-wraps>
           <SideLink side={mirror.target} isName to={(id) => routes.topic(id, remoteTopic)}>
             {remoteTopic}
           </SideLink>
