@@ -38,12 +38,17 @@ export function testUniqueKeys(product: string, { current, prepare, run, expectF
     await expectFailure(product === 'PostgreSQL' ? 'users' : 'users as a row with another id')
   })
   it('names a table that lacks the key of an upsert', async () => {
-    await sink('id int, email varchar(9)', ['1', 'a'])
+    await sink('n serial PRIMARY KEY, id int, email varchar(9)', ['1', 'a'])
     await expectFailure('users has no primary key or unique index on id')
     expect(await run('SELECT id FROM users')).toEqual([])
     await run('CREATE UNIQUE INDEX by_id ON users (id)')
-    await current().connect.call(`POST /connectors/${current().space}/tasks/0/restart`)
-    await expect.poll(async () => (await run('SELECT id, email FROM users')).join(), SOON).toBe('1,a')
+    const { connect, space } = current()
+    expect(await connect.call(`POST /connectors/${space}/tasks/0/restart`)).toMatchObject({ status: 204 })
+    const read = async () => {
+      const { state, trace } = await connect.task(space)
+      return { state, trace, rows: (await run('SELECT id, email FROM users')).join() }
+    }
+    await expect.poll(read, SOON).toEqual({ state: 'RUNNING', rows: '1,a' })
   })
   it('names a table that lacks the new key of its records', async () => {
     await prepare(['CREATE TABLE users (id int, region int, PRIMARY KEY (id, region))'])

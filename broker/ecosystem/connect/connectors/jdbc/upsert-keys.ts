@@ -60,5 +60,5 @@ export async function checkUniqueKeys(database: Database, row: KeyedRow): Promis
 }
 
 function describeMissingKey(row: KeyedRow): string {
-  return `The table ${row.table.name.join('.')} has no primary key or unique index on ${formatKey(row)}, so an upsert cannot find its row. Delete any rows that repeat a key, add such an index, and restart the task. If the key of the source has changed, also drop the former key.`
+  return `The table ${row.table.name.join('.')} has no primary key or unique index on ${formatKey(row)}, so an upsert cannot find its row. Delete any rows that repeat a key, add this primary key, and restart the task. If the table has another primary key, add a unique index instead. If the key of the source has changed, also drop the former key.`
 }
