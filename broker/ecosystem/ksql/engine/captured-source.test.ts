@@ -186,7 +186,7 @@ describe.each([
     await tables.run(`CREATE STREAM sales WITH (KAFKA_TOPIC = 'sale', TIMESTAMP = 'sold'${formats})`)
     const query = (grace: string) =>
       `SELECT shop, COUNT(*) AS n FROM sales WINDOW TUMBLING (SIZE 1 DAY${grace}) GROUP BY shop`
-    await tables.run(`CREATE TABLE r AS ${query('')}`)
+    await tables.run(`-- In a script, other text comes first.\nCREATE TABLE r AS ${query('')}`)
     expect(await tables.rowsOf('R')).toEqual([
       ['a', 20 * DAY_MS, 2],
       ['a', 3 * DAY_MS, 1],

@@ -1,5 +1,7 @@
 /** The default grace period. A snapshot is in the order of its table, so its records can be late by any time. */
+import { assert } from '../../../base/assert.ts'
 import { DAY_MS } from '../../../base/units.ts'
+import { parseStatement } from '../language/parse-statement.ts'
 import type { AnalyzedQuery } from './analyze-query.ts'
 import { captureOf } from './data-source.ts'
 
@@ -25,8 +27,13 @@ export function keepsWindowsOpen(analyzed: AnalyzedQuery): boolean {
 
 /** Returns the statement with the grace period that its window gets. */
 export function showGracePeriod(sql: string, analyzed: AnalyzedQuery): string {
-  const end = (analyzed.query.window?.span.end ?? 0) - 1
-  return keepsWindowsOpen(analyzed) ? `${sql.slice(0, end)}, ${SNAPSHOT_GRACE}${sql.slice(end)}` : sql
+  if (!keepsWindowsOpen(analyzed)) return sql
+  // The spans of `analyzed` are offsets in the whole script, before its variables were replaced.
+  const { statement } = parseStatement(sql)
+  const window = statement.kind === 'createAsSelect' ? statement.query.window : null
+  assert(window !== null, 'the statement has a window')
+  const end = window.span.end - 1
+  return `${sql.slice(0, end)}, ${SNAPSHOT_GRACE}${sql.slice(end)}`
 }
 
 /** Returns a sentence, after a full stop, if the query has got that grace period. */
