@@ -169,6 +169,15 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       `${CONNECT}/tasks/`,
     ],
   },
+  'sql-pipelines': {
+    fullFiles: wire('sql-pipelines/on-loupe'),
+    guards: [
+      'broker/ecosystem/ksql/',
+      'broker/ecosystem/streams/',
+      ...['checks', 'converters'].map((name) => `${CONNECT}/${name}/`),
+      ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),
+    ],
+  },
   mirrors: {
     files: [
       ...inFolder(`${CONNECTORS}/mirror`, 'mirror-copies'),
