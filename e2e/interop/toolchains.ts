@@ -13,6 +13,7 @@ export type ToolchainName =
   | 'old-kafka'
   | 'new-kafka'
   | 'debezium'
+  | 'debezium-sink'
   | 'flink'
   | 'spring'
   | 'go'
@@ -44,6 +45,9 @@ const sourcePath = (...parts: string[]) => path.join(SOURCE_FOLDER, ...parts)
 
 /** The folder with Debezium's jars, for the `plugin.path` of a Connect worker. */
 export const DEBEZIUM_PLUGIN_PATH = cachePath('debezium')
+
+/** The same for Debezium's JDBC sink. */
+export const DEBEZIUM_SINK_PLUGIN_PATH = cachePath('debezium-sink')
 
 const MAVEN_COPY_GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies'
 const classPathOf = (name: ToolchainName) =>
@@ -84,6 +88,7 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
     },
   },
   debezium: { ...mavenPackages('debezium'), build: () => Promise.resolve() },
+  'debezium-sink': { ...mavenPackages('debezium-sink'), build: () => Promise.resolve() },
   flink: { ...mavenPackages('flink'), build: () => Promise.resolve() },
   spring: {
     ...mavenPackages('spring'),

@@ -170,12 +170,14 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   'sql-pipelines': {
+    files: wire('sql-pipelines/on-java'),
     fullFiles: wire('sql-pipelines/on-loupe'),
     guards: [
       'broker/ecosystem/ksql/',
       'broker/ecosystem/streams/',
       ...['checks', 'converters'].map((name) => `${CONNECT}/${name}/`),
       ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),
+      'e2e/interop/debezium',
     ],
   },
   mirrors: {
