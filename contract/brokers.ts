@@ -10,8 +10,8 @@ import { BrokerId, Confirmation, ConnectionId, SizeBytes, TimestampMs } from './
 /** A broker that the cluster reports as up, but that does not answer this computer while other brokers do. */
 export const SilentBroker = z.object({
   brokerId: BrokerId,
-  /** A `slow` broker answers after several seconds. A `refusing` one rejects a login that the others accept. */
-  kind: z.enum(['silent', 'slow', 'refusing']),
+  /** A `slow` broker answers after several seconds. A `refusing` one rejects a login that the others accept. A `full` one serves only its open connections. */
+  kind: z.enum(['silent', 'slow', 'refusing', 'full']),
   /** When Loupe first missed an answer. The failure can be older. */
   sinceMs: TimestampMs,
   /** The last error as a phrase, such as `connection timed out`. */

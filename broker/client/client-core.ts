@@ -8,6 +8,7 @@ import { setMaxListeners } from 'node:events'
 import { NO_BROKER } from '../base/fixed-phrases.ts'
 import { describeError, type Logger, silentLogger } from '../base/logger.ts'
 import type { ApiCodec } from '../wire/codec.ts'
+import { describeQuorum } from '../wire/generated/describe-quorum.ts'
 import { type FindCoordinatorRequestInput, findCoordinator } from '../wire/generated/find-coordinator.ts'
 import { type MetadataResponse, metadata as metadataApi } from '../wire/generated/metadata.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -27,11 +28,13 @@ import { type BrokerConnection, ConnectionPool, type Endpoint, SHARED_CONNECTION
 import { COORDINATOR_KEY, Coordinators } from './coordinators.ts'
 import { isKafkaError, throwIfError, UnreachableError, WithdrawnError } from './failures.ts'
 import { FollowerRoutes } from './followers/follower-routes.ts'
-import { addressOf, BrokerMonitor } from './health/broker-monitor.ts'
-import type { BrokerStates } from './health/broker-states.ts'
+import { addressOf, BrokerMonitor, closesNewConnections } from './health/broker-monitor.ts'
+import type { BrokerStates, BrokerTrouble } from './health/broker-states.ts'
+import { HeldThreads } from './health/held-threads.ts'
 import { raceStaggered } from './health/race-staggered.ts'
+import { SecondOpinion } from './health/second-opinion.ts'
 import { METADATA_MAX_AGE_MS, MetadataCache, type MetadataQuery } from './metadata-cache.ts'
-import { isDetail, isForwarded, isRead } from './request-kinds.ts'
+import { dependencyOf, isDetail, isForwarded, isRead } from './request-kinds.ts'
 
 /** Default time limit to open a connection. */
 const DEFAULT_CONNECT_TIMEOUT_MS = 5_000
@@ -42,10 +45,11 @@ const DEFAULT_REQUEST_TIMEOUT_MS = 15_000
 const FORWARDED_CONNECTION = 'forwarded'
 /** A read that any broker can answer is sent to at most this many, if one after another turns out to be silent. */
 const MAX_BROKERS_PER_READ = 4
+const NO_TOPICS: MetadataQuery = { topics: [], allowAutoTopicCreation: false }
 
 /** The destination and time limits of a request. */
 export interface RequestOptions {
-  readonly broker: number | 'any' | 'controller'
+  readonly broker: number | 'any' | 'controller' | Endpoint
   readonly scope: CallScope
   /** Name of the connection to this broker. Default: the shared connection. Long polls use separate connections. */
   readonly connectionName?: string
@@ -53,6 +57,8 @@ export interface RequestOptions {
   readonly maxVersion?: number
   /** For a long poll, the maximum time that the broker may delay the response. It is added to the request timeout. */
   readonly waitMs?: number
+  /** Receives the address of each broker to which the request is sent. */
+  readonly onSend?: (address: string) => void
 }
 
 /** The shared state of one client. */
@@ -73,6 +79,8 @@ export class ClientCore {
   readonly #usesHiddenApis: boolean
   readonly #bootstrapEndpoints: readonly Endpoint[]
   readonly #metadata: MetadataCache
+  readonly #heldThreads: HeldThreads | null = null
+  readonly #secondOpinion: SecondOpinion | null = null
   readonly #closeController = new AbortController()
   #nextConnectionNumber = 1
 
@@ -95,6 +103,18 @@ export class ClientCore {
       linkPace: this.linkPace,
       monitor: this.monitor,
     })
+    if (this.monitor !== null) {
+      const { monitor, pool } = this
+      const { clock } = options.runtime
+      this.#heldThreads = new HeldThreads({ states: monitor.states, clock, pool })
+      this.#secondOpinion = new SecondOpinion({
+        monitor,
+        clock,
+        isOpen: (endpoint) => pool.isOpen(endpoint, SHARED_CONNECTION),
+        listBrokers: async (broker) =>
+          (await this.#sendMetadata(NO_TOPICS, { broker, scope: this.scope() })).brokers,
+      })
+    }
     const coordinatorOptions = {
       runtime: this.runtime,
       send: (createRequest: (version: number) => FindCoordinatorRequestInput, scope: CallScope) =>
@@ -128,6 +148,7 @@ export class ClientCore {
     })
     const stopListening = states.onChange((change, isNew) => {
       if (!('trouble' in change) || change.trouble === null) return
+      if (closesNewConnections(change.trouble)) return void this.#tryOpenConnection(change.trouble)
       // The reads are sent again: to a follower, or to a slow broker that has none.
       if (change.trouble.kind === 'silent' || (change.trouble.kind === 'slow' && isNew))
         this.pool.abandon(change.address, new UnreachableError(monitor.toError(change.trouble).message))
@@ -136,6 +157,25 @@ export class ClientCore {
     setMaxListeners(0, signal)
     signal.addEventListener('abort', stopListening, { once: true })
     return monitor
+  }
+
+  /** A proxy in front of a dead broker closes new connections too, so only a response shows that the broker is full. */
+  async #tryOpenConnection({ address, kind }: BrokerTrouble): Promise<void> {
+    const open = this.pool.findShared(address)
+    if (open === undefined || kind !== 'silent') return
+    try {
+      await this.#sendMetadata(NO_TOPICS, { broker: open.endpoint, scope: this.scope() })
+      const trouble = this.monitor?.states.troubleOf(address)
+      if (trouble?.kind !== 'silent' || !closesNewConnections(trouble)) return
+      this.monitor?.states.report({ address, trouble: { ...trouble, kind: 'full' } })
+      open.connection.onClose(() => {
+        const latest = this.monitor?.states.troubleOf(address)
+        if (latest?.kind === 'full')
+          this.monitor?.states.report({ address, trouble: { ...latest, kind: 'silent' } })
+      })
+    } catch {
+      // The broker stays silent.
+    }
   }
 
   /** Creates the `CallScope` (deadline and abort signal) for one client call. */
@@ -205,7 +245,15 @@ export class ClientCore {
     createRequest: (version: number) => ReqInput,
     options: RequestOptions,
   ): Promise<Res> {
-    const mayAskAnother = this.monitor !== null && typeof options.broker !== 'number' && isRead(api)
+    const mayAskAnother = this.monitor !== null && typeof options.broker === 'string' && isRead(api)
+    // Until the metadata has been checked, any broker can be a bootstrap server that the cluster has fenced.
+    if (
+      this.monitor !== null &&
+      options.broker === 'any' &&
+      api.name !== metadataApi.name &&
+      this.#metadata.brokers.length === 0
+    )
+      await this.metadata({ topics: [] }, options.scope)
     for (let attempt = 1; ; attempt += 1) {
       try {
         return await this.#requestOnce(api, createRequest, options)
@@ -227,7 +275,10 @@ export class ClientCore {
     const usualName = this.monitor !== null && isForwarded(api) ? FORWARDED_CONNECTION : SHARED_CONNECTION
     const connectionName = options.connectionName ?? usualName
     const openConnection = await this.open(options.broker, connectionName, scope)
-    const { versions } = openConnection
+    const { versions, address } = openConnection
+    const dependency = dependencyOf(api, { hasQuorum: versions.has(describeQuorum) })
+    const refusal = dependency && this.#heldThreads?.findRefusal(address, dependency)
+    if (refusal) throw refusal
     const version =
       this.#usesHiddenApis && !versions.has(api)
         ? api.minVersion
@@ -236,23 +287,36 @@ export class ClientCore {
     const requestScope = this.linkPace === null ? null : this.scope({ timeoutMs: fullTimeoutMs })
     scope.signal.throwIfAborted()
     if (!isRead(api)) scope.hasSentChange = true
-    const endWatch = this.monitor?.watch(openConnection.address, options.waitMs)
+    options.onSend?.(address)
+    const endWatch = this.monitor?.watch(address, options.waitMs)
+    const heldThreads = this.#heldThreads
+    const timeoutMs = this.linkPace?.adaptLimitMs(fullTimeoutMs) ?? fullTimeoutMs
     try {
       return await openConnection.connection.send(api, createRequest(version), {
         version,
         timeoutMs: Math.min(fullTimeoutMs, scope.remainingMs),
         signal: scope.signal,
         isRead: isRead(api),
+        ...(dependency &&
+          heldThreads && {
+            watch: () => heldThreads.watch(openConnection, { apiName: api.name, dependency, timeoutMs }),
+          }),
         ...(requestScope && { getExtensionMs: () => Math.min(requestScope.remainingMs, scope.remainingMs) }),
       })
     } catch (error) {
       const isTimeout = error instanceof KafkaError && error.errorName === 'REQUEST_TIMED_OUT'
-      if (connectionName === FORWARDED_CONNECTION && (isTimeout || scope.signal.aborted))
+      // With ZooKeeper, a later change waits behind the unanswered one, instead of holding another thread.
+      if (
+        connectionName === FORWARDED_CONNECTION &&
+        dependency === null &&
+        (isTimeout || scope.signal.aborted)
+      )
         this.pool.retire(openConnection)
       scope.signal.throwIfAborted()
       // An unanswered request blocks all later requests on its connection. Close the connection if the request timeout
       // expired. Keep it open if the request failed because the call reached its deadline.
-      if (isTimeout && scope.remainingMs > 0) openConnection.connection.close()
+      if (isTimeout && scope.remainingMs > 0 && !heldThreads?.keep(openConnection.connection))
+        openConnection.connection.close()
       throw error
     } finally {
       endWatch?.()
@@ -264,10 +328,11 @@ export class ClientCore {
    * If `broker` is `'any'` and no broker is reachable, rejects with BROKER_NOT_AVAILABLE instead.
    */
   async open(
-    broker: number | 'any' | 'controller',
+    broker: RequestOptions['broker'],
     connectionName: string,
     scope: CallScope,
   ): Promise<BrokerConnection> {
+    if (typeof broker === 'object') return this.pool.acquire(broker, connectionName, scope)
     if (broker === 'any') return this.#openAny(connectionName, scope)
     const endpoint = await this.#resolveEndpoint(broker, scope)
     // With KRaft, the metadata names a random broker as the controller. With ZooKeeper, another one answers NOT_CONTROLLER.
@@ -335,36 +400,44 @@ export class ClientCore {
     return this.monitor?.rank(endpoints) ?? endpoints
   }
 
-  /** Sends a Metadata request. Tries another broker after a network error or a timeout. */
+  /** Sends a Metadata request. Tries another broker after a network error or a timeout, or if the first has been fenced. */
   async #requestMetadata(query: MetadataQuery): Promise<MetadataResponse> {
     // Allows time to try two brokers, in case the first one times out.
     const scope = this.scope({}, 2 * this.requestTimeoutMs)
-    const topics = query.topics?.map((name) => ({ name })) ?? null
-    const send = () =>
-      this.request(
-        metadataApi,
-        (version) => ({
-          topics,
-          ...(version >= FIRST_VERSION_WITH_AUTO_CREATION_FLAG
-            ? { allowAutoTopicCreation: query.allowAutoTopicCreation }
-            : {}),
-          ...(this.includesAuthorizedOperations &&
-            version >= FIRST_VERSION_WITH_AUTHORIZED_OPERATIONS && {
-              includeTopicAuthorizedOperations: true,
-            }),
-        }),
-        { broker: 'any', scope },
-      )
-    for (let attempt = 0; ; attempt += 1) {
+    let dissenter: Endpoint | null = null
+    for (let attempt = 1; ; attempt += 1) {
       try {
-        const response = await send()
-        throwIfError(response.errorCode)
-        return response
+        let address = ''
+        const onSend = (sentTo: string) => void (address = sentTo)
+        const response = await this.#sendMetadata(query, { broker: dissenter ?? 'any', scope, onSend })
+        dissenter = (await this.#secondOpinion?.findDissenter(address, response.brokers)) ?? null
+        if (dissenter === null || attempt >= MAX_METADATA_ATTEMPTS) return response
       } catch (error) {
-        const isLastAttempt = attempt + 1 >= MAX_METADATA_ATTEMPTS || scope.remainingMs <= 0
+        const isLastAttempt = attempt >= MAX_METADATA_ATTEMPTS || scope.remainingMs <= 0
         if (!isKafkaError(error, NO_RESPONSE_ERRORS) || scope.signal.aborted || isLastAttempt) throw error
+        dissenter = null
       }
     }
+  }
+
+  async #sendMetadata(query: MetadataQuery, options: RequestOptions): Promise<MetadataResponse> {
+    const topics = query.topics?.map((name) => ({ name })) ?? null
+    const response = await this.request(
+      metadataApi,
+      (version) => ({
+        topics,
+        ...(version >= FIRST_VERSION_WITH_AUTO_CREATION_FLAG
+          ? { allowAutoTopicCreation: query.allowAutoTopicCreation }
+          : {}),
+        ...(this.includesAuthorizedOperations &&
+          version >= FIRST_VERSION_WITH_AUTHORIZED_OPERATIONS && {
+            includeTopicAuthorizedOperations: true,
+          }),
+      }),
+      options,
+    )
+    throwIfError(response.errorCode)
+    return response
   }
 }
 

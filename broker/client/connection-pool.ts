@@ -32,6 +32,7 @@ export interface Endpoint {
 /** An open connection, and the address of its broker. */
 export interface BrokerConnection extends OpenConnection {
   readonly address: string
+  readonly endpoint: Endpoint
 }
 
 interface PoolOptions {
@@ -77,7 +78,7 @@ export class ConnectionPool {
    */
   async acquire(endpoint: Endpoint, connectionName: string, scope: CallScope): Promise<BrokerConnection> {
     this.#closeController.signal.throwIfAborted()
-    this.#options.monitor?.admit(addressOf(endpoint))
+    this.#options.monitor?.admit(addressOf(endpoint), { isOpen: this.isOpen(endpoint, connectionName) })
     const key = connectionKey(endpoint, connectionName)
     const existingConnection = this.#connections.get(key) ?? this.#takeOverShared(key, endpoint)
     if (existingConnection) existingConnection.acquiredAtMs = this.#options.runtime.clock.monotonicMs()
@@ -125,10 +126,26 @@ export class ConnectionPool {
 
   /** Closes a connection after its last response. The next request opens another connection. */
   retire(open: BrokerConnection): void {
+    this.#setAside(open)
+    open.connection.closeWhenIdle()
+  }
+
+  /** Leaves a connection open without using it. Its reads fail with `reason`, so that they are sent on another connection. */
+  keepAside(open: BrokerConnection, reason: KafkaError): void {
+    this.#setAside(open)
+    open.connection.failReads(reason)
+  }
+
+  /** Returns the shared connection to a broker, if it is open. */
+  findShared(address: string): BrokerConnection | undefined {
+    const open = this.#connections.get(`${address}/${SHARED_CONNECTION}`)?.open
+    return open?.connection.isClosed === false ? open : undefined
+  }
+
+  #setAside(open: BrokerConnection): void {
     for (const [key, pooled] of this.#connections) if (pooled.open === open) this.#connections.delete(key)
     this.#retiredConnections.add(open)
     open.connection.onClose(() => this.#retiredConnections.delete(open))
-    open.connection.closeWhenIdle()
   }
 
   /**
@@ -221,7 +238,7 @@ export class ConnectionPool {
         signal,
       })
       if (contact) contact.connectMs = runtime.clock.monotonicMs() - startedAtMs
-      return { ...openConnection, address }
+      return { ...openConnection, address, endpoint }
     } catch (error) {
       signal.throwIfAborted()
       if (error instanceof KafkaError && !error.isRetriable) throw error

@@ -21,6 +21,9 @@ export class SilentBrokerError extends UnreachableError {
   }
 }
 
+/** The request was not sent, because an earlier one still holds a thread of the broker. See `HeldThreads`. */
+export class OccupiedError extends UnreachableError {}
+
 /** A call with `isSentOnce`, or a producer, was aborted before it had sent the change. The `cause` is the reason of the signal. */
 export class WithdrawnError extends Error {
   constructor(cause: unknown) {

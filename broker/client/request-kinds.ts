@@ -1,5 +1,6 @@
 /** Sorts requests by how the client must treat them when a broker or the controller does not answer. */
 import type { AnyApiCodec } from '../wire/codec.ts'
+import type { Dependency } from './health/broker-states.ts'
 
 type Api = Pick<AnyApiCodec, 'name'>
 
@@ -30,6 +31,16 @@ const DETAIL_NAMES: ReadonlySet<string> = new Set([
   'DescribeProducers',
   'ListTransactions',
 ])
+
+/** Besides the requests that change something through the controller, these read or write ZooKeeper. */
+const ZOOKEEPER_NAME =
+  /^Describe(?:Configs|ClientQuotas|UserScramCredentials)$|^(?:Create|Renew|Expire)DelegationToken$/
+
+/** Returns what a request thread of the broker can wait for without a limit, or null. */
+export function dependencyOf(api: Api, { hasQuorum }: { readonly hasQuorum: boolean }): Dependency | null {
+  if (api.name === 'DescribeLogDirs') return 'disk'
+  return !hasQuorum && (isForwarded(api) || ZOOKEEPER_NAME.test(api.name)) ? 'zookeeper' : null
+}
 
 /** True if the response is not worth a wait for a slow broker. */
 export function isDetail({ name }: Api): boolean {

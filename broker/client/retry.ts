@@ -7,6 +7,7 @@ import {
   INCONCLUSIVE_ERRORS,
   isKafkaError,
   MISSING_TOPIC_ERRORS,
+  OccupiedError,
   SilentBrokerError,
   UnreachableError,
 } from './failures.ts'
@@ -34,6 +35,7 @@ export function backoffMs(attempt: number, random: Random): number {
 
 /** Returns the maximum number of attempts for a call that fails with `error`; 1 if the error is not retriable. */
 export function maxAttemptsForError(error: unknown): number {
+  if (error instanceof OccupiedError) return 1
   if (error instanceof SilentBrokerError) return MAX_SILENT_BROKER_ATTEMPTS
   if (error instanceof UnreachableError) return MAX_UNREACHABLE_ATTEMPTS
   if (isKafkaError(error, MISSING_TOPIC_ERRORS)) return MAX_MISSING_TOPIC_ATTEMPTS

@@ -62,6 +62,8 @@ export interface SendOptions {
   readonly signal?: AbortSignal
   /** True if the request changes nothing, so that `failReads` may end it. */
   readonly isRead?: boolean
+  /** Called when the request is sent. Its result is called at the response or the close, even if the request has failed before. */
+  readonly watch?: (() => (isAnswered: boolean) => void) | undefined
 }
 
 /** A connection to a broker. */
@@ -70,6 +72,7 @@ export class ClientConnection {
   readonly #runtime: Pick<Runtime, 'clock'>
   readonly #clientId: string
   readonly #pendingRequests = new Map<number, PendingRequest>()
+  readonly #endListeners = new Map<number, (isAnswered: boolean) => void>()
   readonly #assembler: FrameAssembler
   /** Callbacks that return the buffers of received responses to the pool. They run when the next request is sent. */
   #bufferReleaseCallbacks: (() => void)[] = []
@@ -153,6 +156,11 @@ export class ClientConnection {
     return this.#pendingRequests.size
   }
 
+  /** True while a part of a response has arrived. */
+  get isReceiving(): boolean {
+    return this.#assembler.bufferedBytes > 0
+  }
+
   /** Calls `listener` when the connection closes, or immediately if it is already closed. */
   onClose(listener: () => void): void {
     if (this.isClosed) listener()
@@ -234,6 +242,7 @@ export class ClientConnection {
         },
         reject: fail,
       })
+      if (options.watch !== undefined) this.#endListeners.set(correlationId, options.watch())
       this.#connection.write(chunks)
     })
   }
@@ -306,7 +315,11 @@ export class ClientConnection {
 
   #settleResponse(frame: Buffer): void {
     if (frame.length < 4) throw new KafkaError('CORRUPT_MESSAGE', 'A response has no correlation id')
-    const request = this.#pendingRequests.get(frame.readInt32BE(0))
+    const correlationId = frame.readInt32BE(0)
+    const request = this.#pendingRequests.get(correlationId)
+    const onEnd = this.#endListeners.get(correlationId)
+    this.#endListeners.delete(correlationId)
+    onEnd?.(true)
     if (request === undefined) return // the request timed out or was cancelled
     try {
       const reader = new Reader(frame)
@@ -322,6 +335,7 @@ export class ClientConnection {
     this.#closeReason = new KafkaError('NETWORK_EXCEPTION', reason)
     this.#assembler.end()
     for (const request of this.#pendingRequests.values()) request.reject(this.#closeReason)
+    for (const onEnd of this.#endListeners.values()) onEnd(false)
     for (const listener of this.#closeListeners) listener()
   }
 }

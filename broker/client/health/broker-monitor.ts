@@ -38,11 +38,18 @@ const PROBE_BACKOFF = { firstMs: 250, maxMs: 4_000 }
 /** Probes end when the client has sent nothing for this long. */
 const MAX_IDLE_MS = 15_000
 
-const PROBLEMS = { silent: 'does not answer', slow: 'is slow', refusing: 'cannot be used' }
+const PROBLEMS = {
+  silent: 'does not answer',
+  slow: 'is slow',
+  refusing: 'cannot be used',
+  full: 'accepts no more connections',
+}
+const CLOSED = 'connection closed'
+const RESET = 'connection reset'
 const TIMED_OUT = 'connection timed out'
 const REASONS: Partial<Record<NetworkErrorCode, string>> = {
   REFUSED: 'connection refused',
-  RESET: 'connection reset',
+  RESET,
   TIMED_OUT,
   UNKNOWN_HOST: 'unknown host name',
 }
@@ -75,6 +82,11 @@ interface Witness {
 /** Returns `host:port`. */
 export function addressOf({ host, port }: { readonly host: string; readonly port: number }): string {
   return `${host}:${port}`
+}
+
+/** True if the broker has accepted a new connection and closed it, which says nothing about those that are open. */
+export function closesNewConnections({ reason }: Pick<BrokerTrouble, 'reason'>): boolean {
+  return reason === CLOSED || reason === RESET
 }
 
 /** Watches the brokers of one client. */
@@ -121,11 +133,12 @@ export class BrokerMonitor {
   }
 
   /** Call it before each use of an address. @throws UnreachableError if the broker is known to be silent. */
-  admit(address: string): void {
+  admit(address: string, { isOpen }: { readonly isOpen: boolean }): void {
     this.#usedAtMs = this.#options.runtime.clock.monotonicMs()
     for (const each of this.states.troubles) void this.#probeUntilRecovered(each.address)
     const trouble = this.states.troubleOf(address)
-    if (trouble !== undefined && trouble.kind !== 'slow') throw this.toError(trouble)
+    if (trouble === undefined || trouble.kind === 'slow' || (isOpen && closesNewConnections(trouble))) return
+    throw this.toError(trouble)
   }
 
   /** Call it before a request that is not worth a wait. @throws UnreachableError if the broker is known to be slow. */
@@ -342,8 +355,14 @@ export class BrokerMonitor {
     const outcome = await this.#probe(broker).catch((error: unknown) => ({ error }))
     const { kind, sinceMs } = this.states.troubleOf(address) ?? {}
     if (sinceMs === undefined || kind === 'refusing' || this.#options.signal.aborted) return
-    if (typeof outcome !== 'number')
-      return this.#report(broker, { kind: 'silent', sinceMs, reason: describeReason(outcome.error) })
+    if (typeof outcome !== 'number') {
+      const reason = describeReason(outcome.error)
+      return this.#report(broker, {
+        kind: kind === 'full' && closesNewConnections({ reason }) ? kind : 'silent',
+        sinceMs,
+        reason,
+      })
+    }
     if (outcome <= computeLimits(this.states.slowestConnectMs).slowMs)
       return this.states.report({ address, trouble: null })
     this.#report(broker, { kind: 'slow', sinceMs, reason: `a connection takes ${formatSeconds(outcome)}` })
@@ -375,6 +394,6 @@ function describeReason(error: unknown): string {
   if (cause === undefined || (cause instanceof KafkaError && cause.errorName === 'REQUEST_TIMED_OUT'))
     return TIMED_OUT
   return cause instanceof KafkaError && cause.errorName === 'NETWORK_EXCEPTION'
-    ? 'connection closed'
+    ? CLOSED
     : describeError(cause)
 }

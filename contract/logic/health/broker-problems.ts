@@ -11,6 +11,7 @@ export const SILENCE_ID_PREFIX = 'silence-'
 const KINDS = {
   silent: { tone: 'bad', label: 'Not answering', phrase: 'not answered this computer' },
   refusing: { tone: 'bad', label: 'Refuses login', phrase: 'refused the login' },
+  full: { tone: 'bad', label: 'Refuses connections', phrase: 'refused new connections from this computer' },
   slow: { tone: 'notice', label: 'Slow', phrase: 'answered this computer slowly' },
 } as const satisfies Record<SilentBroker['kind'], unknown>
 
@@ -43,12 +44,14 @@ export function findSilentBrokers(
     const causes =
       kind === 'refusing'
         ? 'Other brokers accept it'
-        : capitalize(
-            formatNames(
-              affected.map(({ reason }) => reason),
-              { maxCount: 2 },
-            ),
-          )
+        : kind === 'full'
+          ? 'Open connections still work. Check max.connections.per.ip and the connection quotas'
+          : capitalize(
+              formatNames(
+                affected.map(({ reason }) => reason),
+                { maxCount: 2 },
+              ),
+            )
     const leaderCount = affected.reduce((sum, each) => sum + (each.leaderCount ?? 0), 0)
     const role =
       first.leaderCount === undefined
