@@ -144,6 +144,8 @@ export const GroupDetail = z.object({
   /** The group epoch and the epoch of the target assignment; null for classic groups. */
   epochs: z.object({ groupEpoch: z.number().int(), assignmentEpoch: z.number().int() }).nullable(),
   members: z.array(GroupMember),
+  /** The coordinator does not answer, and the offsets are from `__consumer_offsets`. Do not base a change on them. */
+  areMembersUnknown: z.literal(true).optional(),
   topology: GroupTopology.optional(),
   /** The partitions with an offset, and all those of the topics that the group reads. Sorted by topic, then partition. */
   partitions: z.array(GroupPartition),
@@ -183,8 +185,8 @@ export const groups = {
     output: z.array(GroupSummary),
   }),
   get: query({
-    doc: 'One group with its members, committed offsets (for a share group: start offsets) and lag.',
-    input: z.object(GroupIdentityFields),
+    doc: 'One group with its members, committed offsets (for a share group: start offsets) and lag. With `acceptsLog`, the group of a silent coordinator is read from `__consumer_offsets`, as `watch` and `summaries` always do.',
+    input: z.object({ ...GroupIdentityFields, acceptsLog: z.boolean().optional() }),
     output: GroupDetail,
   }),
   watch: stream({

@@ -136,8 +136,13 @@ export function toVerdictFields(stats: GroupStats | undefined) {
   }
 }
 
-export async function describeGroup({ client, connectionId, options }: ClusterContext, groupId: string) {
-  const group = await client.groups.get({ connectionId, groupId }, options)
+/** Only a caller that changes nothing may set `acceptsLog`. */
+export async function describeGroup(
+  { client, connectionId, options }: ClusterContext,
+  groupId: string,
+  { acceptsLog = false } = {},
+) {
+  const group = await client.groups.get({ connectionId, groupId, acceptsLog }, options)
   const leftOverTopics = listLeftOverTopics(group.partitions)
   const clientIds = new Map(group.members.map(({ memberId, clientId }) => [memberId, clientId]))
   return {

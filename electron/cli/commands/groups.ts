@@ -58,8 +58,8 @@ const describe = readCommand({
   flags: {},
   run: async (call) => {
     const [groupId = ''] = call.args
-    const [{ facts, detail, ...lists }, { groups, caveats }] = await Promise.all([
-      describeGroup(call, groupId),
+    const [{ facts, detail, partitions, members, ...lists }, { groups, caveats }] = await Promise.all([
+      describeGroup(call, groupId, { acceptsLog: true }),
       readVerdicts(call, groupId),
     ])
     const [stats] = groups
@@ -67,8 +67,12 @@ const describe = readCommand({
     call.terminal.report(caveats)
     await printObject(
       call,
-      { ...facts, ...(call.flags.format === 'json' ? toVerdictFields(stats) : { delay, verdict }) },
-      lists,
+      {
+        ...facts,
+        ...(detail.areMembersUnknown && { members: call.flags.format === 'json' ? null : 'unknown' }),
+        ...(call.flags.format === 'json' ? toVerdictFields(stats) : { delay, verdict }),
+      },
+      { partitions, ...(!detail.areMembersUnknown && { members }), ...lists },
     )
     const { stuckAt, reason = '' } = stats?.verdict ?? {}
     if (stuckAt)

@@ -19,12 +19,12 @@ const SAMPLE_SECONDS = 3
 export async function explainLag(context: ClusterContext, groupId: string, seconds: number) {
   const { client, options } = context
   const input = { connectionId: context.connectionId, groupId }
-  const before = await describeGroup(context, groupId)
+  const before = await describeGroup(context, groupId, { acceptsLog: true })
   for (let leftSeconds = seconds; leftSeconds > 0; leftSeconds -= SAMPLE_SECONDS) {
     await client.history.verdicts(input, options)
     await sleep(Math.min(leftSeconds, SAMPLE_SECONDS) * 1_000, null, options)
   }
-  const { facts, detail, partitions, members } = await describeGroup(context, groupId)
+  const { facts, detail, partitions, members } = await describeGroup(context, groupId, { acceptsLog: true })
   const { groups, partitions: verdicts } = await client.history.verdicts(input, options)
   const [stats] = groups
   const kinds = new Map(verdicts.map((row) => [partitionKey(row), row.kind]))
@@ -40,7 +40,7 @@ export async function explainLag(context: ClusterContext, groupId: string, secon
     partitions: partitions
       .map((row) => ({ ...row, verdict: kinds.get(partitionKey(row)) ?? 'unknown' }))
       .sort((a, b) => (b.lag ?? -1) - (a.lag ?? -1)),
-    members,
+    members: detail.areMembersUnknown ? null : members,
   }
 }
 

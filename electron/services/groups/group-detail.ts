@@ -15,6 +15,12 @@ import { withFollowers } from '../shared/cluster/followers.ts'
 import { describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
 import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { findLagParts } from '../shared/offsets/lag-parts.ts'
+import {
+  describeLoggedGroups,
+  explainLoggedLag,
+  isLogged,
+  withLoggedGroups,
+} from '../shared/offsets/logged-groups.ts'
 import { readRangesWith } from '../shared/offsets/read-offsets.ts'
 import { findSubscribedTopics } from '../shared/offsets/subscriptions.ts'
 import { listUncommitted, readTopicsOf } from '../shared/offsets/uncommitted.ts'
@@ -38,13 +44,14 @@ export function toGroupKind(groupType: string): GroupListing['kind'] {
 export async function readGroup(
   client: ClusterView,
   groupId: string,
-  context: { readonly clock: Clock; readonly signal: AbortSignal },
+  context: { readonly clock: Clock; readonly signal: AbortSignal; readonly acceptsLog?: boolean },
 ): Promise<GroupDetail> {
   const { signal } = context
-  const [groupWithOffsets] = await readGroupsWithOffsets(client, [groupId], {
+  const answers = await readGroupsWithOffsets(client, [groupId], {
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
+  const [groupWithOffsets] = context.acceptsLog ? await withLoggedGroups(client, answers, context) : answers
   const whenChecked = client.findHidden(['topics'], signal)
   whenChecked.catch(() => {}) // it fails only after a cancellation, as the other reads do
   if (groupWithOffsets === undefined) throw new AppError('not-found', `Group ${groupId} does not exist.`)
@@ -95,7 +102,7 @@ export async function readGroup(
   return {
     groupId,
     state: group.state,
-    kind: group.kind,
+    ...(isLogged(groupWithOffsets) ? { kind: 'unknown', areMembersUnknown: true } : { kind: group.kind }),
     protocolType: group.protocolType,
     protocolName: group.protocolName,
     coordinatorId: group.coordinatorId,
@@ -120,9 +127,21 @@ export async function readGroup(
     partitions:
       group.kind === 'share'
         ? partitions
-        : await withLagParts(client, partitions, { isStanding: group.members.length === 0, nowMs, signal }),
-    lag: withDoubt(sumPartitionLags(partitions, nowMs), 'atLeast', explainCaveats(caveats, 'topics')),
-    caveats: [...caveats, ...describeUnreadPartitions('offsets', errors)],
+        : await withLagParts(client, partitions, {
+            isStanding: group.members.length === 0 && !isLogged(groupWithOffsets),
+            nowMs,
+            signal,
+          }),
+    lag: withDoubt(
+      sumPartitionLags(partitions, nowMs),
+      'atLeast',
+      explainLoggedLag(groupWithOffsets) ?? explainCaveats(caveats, 'topics'),
+    ),
+    caveats: [
+      ...caveats,
+      ...describeLoggedGroups([groupWithOffsets]),
+      ...describeUnreadPartitions('offsets', errors),
+    ],
     sampledAtMs: nowMs,
   }
 }

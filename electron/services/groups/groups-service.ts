@@ -22,6 +22,13 @@ import {
   findWorstTopic,
   readGroupsWithOffsets,
 } from '../shared/offsets/group-offsets.ts'
+import {
+  describeLoggedGroups,
+  explainLoggedLag,
+  isLogged,
+  readLoggedGroups,
+  withLoggedGroups,
+} from '../shared/offsets/logged-groups.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
 import { findSubscribedTopics } from '../shared/offsets/subscriptions.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
@@ -36,19 +43,35 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
       withAppErrors('Listing groups', async () => {
         const client = access.client(connectionId)
         const { groups, failedBrokers } = await listGroupsOfAllCoordinators(client, { signal })
+        const failedIds = failedBrokers.map(({ brokerId }) => brokerId)
+        const fromLog = failedIds.length === 0 ? null : await readLoggedGroups(client, { clock, signal })
+        const listedIds = new Set(groups.map(({ groupId }) => groupId))
+        const logged = [...(fromLog?.groups.values() ?? [])].filter(
+          ({ group }) => failedIds.includes(group.coordinatorId) && !listedIds.has(group.groupId),
+        )
         const firstFailure = failedBrokers.find(({ error }) => !isOfflineCoordinator(error))
-        if (groups.length === 0 && firstFailure !== undefined) throw firstFailure.error
+        if (groups.length + logged.length === 0 && firstFailure !== undefined) throw firstFailure.error
+        const isCovered = (brokerId: number) =>
+          fromLog?.coveredIds.includes(brokerId) &&
+          logged.some(({ group }) => group.coordinatorId === brokerId)
         return {
-          groups: groups
-            .map(({ groupId, state, protocolType, groupType }) => ({
+          groups: [
+            ...groups.map(({ groupId, state, protocolType, groupType }) => ({
               groupId,
               state: state === '' ? 'Unknown' : state,
               protocolType,
               kind: toGroupKind(groupType),
-            }))
-            .sort((a, b) => (a.groupId < b.groupId ? -1 : 1)),
+            })),
+            ...logged.map(({ group: { groupId, state, protocolType } }) => ({
+              groupId,
+              state,
+              protocolType,
+              kind: 'unknown' as const,
+            })),
+          ].sort((a, b) => (a.groupId < b.groupId ? -1 : 1)),
           caveats: [
-            ...describeSilentCoordinators(failedBrokers.map(({ brokerId }) => brokerId)),
+            ...describeLoggedGroups(logged),
+            ...describeSilentCoordinators(failedIds.filter((brokerId) => !isCovered(brokerId))),
             ...(await client.findHidden(['groups'], signal)),
           ],
         }
@@ -57,15 +80,15 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
       withAppErrors('Reading group statistics', () =>
         readSummaries(access.client(connectionId), groupIds, { clock, signal, namesPartitions }),
       ),
-    get: ({ connectionId, groupId }, { signal }) =>
+    get: ({ connectionId, groupId, acceptsLog = false }, { signal }) =>
       withAppErrors(`Reading group ${groupId}`, () =>
-        readGroup(access.client(connectionId), groupId, { clock, signal }),
+        readGroup(access.client(connectionId), groupId, { clock, signal, acceptsLog }),
       ),
     async *watch({ connectionId, groupId, intervalMs }, { signal }) {
       try {
         while (!signal.aborted) {
           const client = access.client(connectionId)
-          const group = await readGroup(client, groupId, { clock, signal })
+          const group = await readGroup(client, groupId, { clock, signal, acceptsLog: true })
           yield group
           await delay(
             clock,
@@ -95,15 +118,14 @@ async function readSummaries(
   }: { readonly clock: Clock; readonly signal: AbortSignal; readonly namesPartitions: boolean },
 ): Promise<GroupSummary[]> {
   if (groupIds.length === 0) return []
-  const groupsWithOffsets = await readGroupsWithOffsets(client, groupIds, {
-    signal,
-    timeoutMs: COORDINATOR_TIMEOUT_MS,
-  })
+  const answers = await readGroupsWithOffsets(client, groupIds, { signal, timeoutMs: COORDINATOR_TIMEOUT_MS })
+  const groupsWithOffsets = await withLoggedGroups(client, answers, { clock, signal })
   const [caveats, results] = await Promise.all([
     client.findHidden(['topics'], signal),
     readLags(client, groupsWithOffsets, { nowMs: () => clock.nowMs(), signal }),
   ])
-  return results.map(({ group, error, lag, partitions }): GroupSummary => {
+  return results.map((entry): GroupSummary => {
+    const { group, error, lag, partitions } = entry
     const assignments = group.members.flatMap(({ assignment }) => assignment)
     const subscribedTopics = findSubscribedTopics(group)
     const fields = { subject: 'partitions', groupId: group.groupId } as const
@@ -117,14 +139,14 @@ async function readSummaries(
 
     return {
       groupId: group.groupId,
-      memberCount: group.error === null ? group.members.length : null,
+      memberCount: group.error === null && !isLogged(entry) ? group.members.length : null,
       topics: [...new Set([...partitions, ...assignments].map(({ topic }) => topic))].sort(),
       ...findWorstTopic(partitions.filter(({ topic }) => subscribedTopics?.has(topic) !== false)),
       lag:
         error === null
-          ? withDoubt(lag, 'atLeast', explainCaveats(caveats, 'topics'))
+          ? withDoubt(lag, 'atLeast', explainLoggedLag(entry) ?? explainCaveats(caveats, 'topics'))
           : unknownFigure(asSentence(error.message), clock.nowMs()),
-      caveats: [...caveats, ...failures],
+      caveats: [...caveats, ...describeLoggedGroups([entry]), ...failures],
       coordinatorId: group.coordinatorId < 0 ? null : group.coordinatorId,
       error: formatItemError(error),
     }

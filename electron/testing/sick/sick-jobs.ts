@@ -10,6 +10,7 @@ import { readOffsetsSnapshot } from '../../services/history/read-snapshot.ts'
 import { computeSamples } from '../../services/history/snapshot-samples.ts'
 import { createRecordsService } from '../../services/messages/records-service.ts'
 import type { ClusterAccess } from '../../services/shared/cluster/cluster-access.ts'
+import { OFFSETS_TOPIC } from '../../services/shared/cluster/missing-coordinators.ts'
 import { readStartAndEndOffsets } from '../../services/shared/offsets/read-offsets.ts'
 import { ProduceRateTracker, readTopicStats } from '../../services/topics/topic-stats.ts'
 import { COMMITTED_OFFSET, GROUP_IDS, type Laptop, TOPIC, type Truth } from './sick-cluster.ts'
@@ -45,6 +46,16 @@ function accessOf({ view }: Laptop): ClusterAccess {
     recordActivity: ignore,
     recordAhead: ignore,
   }
+}
+
+/** True if each partition of the commits has a replica in sync that answers. */
+async function hasLiveOffsetReplicas(
+  { view }: Laptop,
+  silentIds: readonly number[],
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { partitions = [] } = (await view.metadata({ signal })).topics.get(OFFSETS_TOPIC) ?? {}
+  return partitions.every(({ inSyncReplicas }) => inSyncReplicas.some((id) => !silentIds.includes(id)))
 }
 
 /** A read ends when it is done, or when it has all that it can get and says what it is waiting for. */
@@ -149,7 +160,14 @@ export const JOBS = {
         groupId,
       )
     const lag = sum(truth.endOffsets.map((end) => end - COMMITTED_OFFSET))
+    const hasFollowers = isCertain && (await hasLiveOffsetReplicas(laptop, silentIds, signal))
+    if (hasFollowers)
+      assert.deepEqual(groupIds, GROUP_IDS, 'the log shows the groups of a silent coordinator')
     for (const summary of await service.summaries({ connectionId, groupIds }, { signal })) {
+      if (hasFollowers && isSilent(summary.groupId)) {
+        assert.equal(summary.memberCount, null)
+        if (lostPartitions.length === 0) assert.equal(summary.lag.kind, 'exact')
+      }
       const mayLack =
         isSilent(summary.groupId) || (isCertain ? lostPartitions : bypassedPartitions).length > 0
       if (summary.lag.kind === 'exact') assert.equal(summary.lag.value, lag)

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { z } from 'zod'
+import { selectCaveats } from '#contract/caveat'
 import type { GroupDetail } from '#contract/groups'
 import { computeGroupDetailMs } from '#contract/logic/connections/refresh-pace'
 import { plural } from '#contract/logic/text/format-number'
@@ -151,7 +152,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
                 ...(readTogether ? [readTogether] : []),
                 ...actions.menuEntriesForPage({
                   ...detail,
-                  memberCount: detail.members.length,
+                  memberCount: detail.areMembersUnknown ? null : detail.members.length,
                   topics: [...new Set(detail.partitions.map(({ topic }) => topic))],
                 }),
               ]}
@@ -182,6 +183,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
             {detail === undefined && (
               <CaveatNotes caveats={groupsQuery.data?.caveats.filter(({ code }) => code === 'unreadable')} />
             )}
+            {detail?.areMembersUnknown && <CaveatNotes caveats={selectCaveats(detail.caveats, 'groups')} />}
             <LagSummary
               detail={detail}
               stats={groupHistory.history?.stats ?? null}

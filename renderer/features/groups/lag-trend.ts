@@ -19,11 +19,18 @@ export function countPartitionsWithUnknownLag(partitions: readonly GroupPartitio
 
 /** Returns text such as `Catches up in about 3 min`. The text is empty if the trend is unclear. */
 export function trendText(
-  { kind, lag, members, partitions }: Pick<GroupDetail, 'kind' | 'lag' | 'members' | 'partitions'>,
+  {
+    kind,
+    lag,
+    members,
+    areMembersUnknown,
+    partitions,
+  }: Pick<GroupDetail, 'kind' | 'lag' | 'members' | 'areMembersUnknown' | 'partitions'>,
   stats: Pick<GroupStats, 'readPerSecond' | 'forecast' | 'verdict'> | null,
 ): string {
   if (numberOf(lag) === 0 && partitions.some(isBeyondLogEnd)) return 'An offset is out of range'
   if (isZero(lag)) return kind === 'share' ? 'All records are processed' : 'All records are read'
+  if (areMembersUnknown) return 'The members are unknown'
   if (stats?.verdict.cause === 'unassigned') return `Stopped, ${stats.verdict.reason}`
   if (numberOf(lag) === 0)
     return partitions.some(isUncommitted)

@@ -74,6 +74,13 @@ export function MembersPanel({ detail, selectedId, onSelect, onPreview }: Member
     const option = listRef.current?.children[nextIndex]
     if (option instanceof HTMLElement) option.focus()
   }
+  if (detail.areMembersUnknown)
+    return (
+      <section className="members" aria-label="Members">
+        <h2 className="members-title">Members unknown</h2>
+        <p className="members-none">Only broker {detail.coordinatorId} knows them.</p>
+      </section>
+    )
   return (
     <section className="members" aria-label="Members">
       <h2 className="members-title">

@@ -231,7 +231,7 @@ function PartitionMembers({ row }: { readonly row: PartitionRow }) {
     <span className="group-notice">No member</span>
   ) : (
     <MissingValue
-      reason={row.partition.isLeftOver ? 'no member subscribes to the topic' : 'the group has no members'}
+      reason={row.partition.isLeftOver ? 'no member subscribes to the topic' : 'no member is known'}
     />
   )
 }

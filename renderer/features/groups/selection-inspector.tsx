@@ -213,7 +213,7 @@ function PartitionInspector({
                   No member
                 </span>
               ) : (
-                <MissingValue key="owner" reason="the group has no members" />
+                <MissingValue key="owner" reason="no member is known" />
               ),
             ],
             ...(kind === 'share' ? [] : [metadataProperty(partition)]),

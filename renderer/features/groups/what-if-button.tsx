@@ -40,7 +40,7 @@ function CatchUpEstimates({ detail, lagRecords, stats, points }: WhatIfButtonPro
   const readPerSecond = highestReadRate(points)
   const { writtenPerSecond } = stats
   if (memberCount === 0)
-    return <p className="what-if">The group has no members, so its read rate is unknown.</p>
+    return <p className="what-if">No member of the group is known, so its read rate is unknown.</p>
   if (readPerSecond === null || writtenPerSecond === null)
     return (
       <p className="what-if">

@@ -12,7 +12,7 @@ import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
 import { hashKey, toKafkaPartition } from '#broker/replication/partition-for-key'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
-import { toOperations } from '../../shared/rights/rights.ts'
+import { mayReadLog } from '../../shared/offsets/log-stretch.ts'
 import { asSentence } from '../../shared/runtime/sentence.ts'
 import type { HistoryStore } from '../history-store.ts'
 import { type GroupSample, MAX_SAMPLED_GROUPS, type OffsetsSnapshot } from '../read-snapshot.ts'
@@ -125,7 +125,7 @@ export class PastReader {
     const lateAtMs = this.#clock.monotonicMs() + LATE_AFTER_MS
     // A broker logs a refusal if a request names a hidden topic, but not if it leaves that out of all topics.
     const topic = (await client.metadata({ signal })).topics.get(OFFSETS_TOPIC)
-    if (!mayRead(topic)) return DENIED
+    if (!mayReadLog(topic)) return DENIED
     const count = topic.partitions.length
     const byPartition = Map.groupBy(request.groups, ({ groupId }) =>
       toKafkaPartition(hashKey(groupId), count),
@@ -180,11 +180,6 @@ export class PastReader {
     // The page shows `storageProblem`, which the sampler sets when its next sample fails too.
     return storePast(store, { connectionId, groupId, nowMs: snapshot.timeMs }, past).catch(() => {})
   }
-}
-
-function mayRead(topic: TopicMetadata | undefined): topic is TopicMetadata {
-  if (topic === undefined || topic.error !== null || topic.authorizedOperations === undefined) return false
-  return toOperations(topic.authorizedOperations).includes('READ')
 }
 
 /**

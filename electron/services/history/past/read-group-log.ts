@@ -10,8 +10,8 @@ import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-times
 import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../../shared/cluster/followers.ts'
+import { joinStretches, parseStretch, type Stretch } from '../../shared/offsets/log-stretch.ts'
 import { findOffsetsAtTimes } from '../../shared/offsets/offsets-at-times.ts'
-import { joinStretches, parseStretch, type Stretch } from './log-stretch.ts'
 import { findEdges, type GroupLog, listCommits } from './past-commits.ts'
 
 const FIRST_READ_OFFSETS = 200

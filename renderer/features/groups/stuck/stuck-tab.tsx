@@ -159,12 +159,13 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
   )
 }
 
-function MembersText({ detail: { groupId, members } }: Pick<StuckTabProps, 'detail'>) {
+function MembersText({ detail: { groupId, members, areMembersUnknown } }: Pick<StuckTabProps, 'detail'>) {
   const { timeZone } = useSettings().settings
   const { data: spans = [] } = useQuery(
     historyQueries.members(useClient(), useConnectionId(), groupId, DAY_MS),
   )
   const formatTime = (timeMs: number) => formatRecentTime(timeMs, timeZone, nowMs())
+  if (areMembersUnknown) return 'The members are unknown, because the coordinator does not answer.'
   return describeMembers(spans, { memberCount: members.length, nowMs: nowMs(), formatTime })
 }
 

@@ -1,8 +1,10 @@
 /** Turns fetched batches of `__consumer_offsets` into stretches of the log, with the records of some groups. */
+import type { TopicMetadata } from '#broker'
 import { type CoordinatorRecord, decodeRecord } from '#broker/group/records'
 import { decodeMarker } from '#broker/wire/control-record'
 import { splitLogEntries } from '#broker/wire/legacy-messages'
 import { forEachRecord } from '#broker/wire/record-batch-records'
+import { toOperations } from '../rights/rights.ts'
 
 /** The key types of offsets, of classic groups, and of the members of consumer and Streams groups. */
 const KEY_TYPES = new Set([0, 1, 2, 5, 8, 19, 22])
@@ -35,11 +37,17 @@ export interface GroupEvent {
   readonly record: CoordinatorRecord
 }
 
+/** True if the metadata of all topics shows that the login may read `__consumer_offsets`. */
+export function mayReadLog(topic: TopicMetadata | undefined): topic is TopicMetadata {
+  if (topic === undefined || topic.error !== null || topic.authorizedOperations === undefined) return false
+  return toOperations(topic.authorizedOperations).includes('READ')
+}
+
 /** Returns null without a complete batch in the range. @throws KafkaError for a record that does not decode. */
 export function parseStretch(
   bytes: Buffer,
   range: { readonly from: number; readonly to: number },
-  groupIds: ReadonlySet<string>,
+  groupIds: Pick<ReadonlySet<string>, 'has'>,
 ): Stretch | null {
   const entries: LogEntry[] = []
   const witnesses = new Set<string>()
