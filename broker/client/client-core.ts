@@ -32,9 +32,9 @@ import { addressOf, BrokerMonitor, closesNewConnections } from './health/broker-
 import type { BrokerStates, BrokerTrouble } from './health/broker-states.ts'
 import { HeldThreads } from './health/held-threads.ts'
 import { raceStaggered } from './health/race-staggered.ts'
-import { SecondOpinion } from './health/second-opinion.ts'
+import { CONFIRMED_MS, SecondOpinion } from './health/second-opinion.ts'
 import { METADATA_MAX_AGE_MS, MetadataCache, type MetadataQuery } from './metadata-cache.ts'
-import { dependencyOf, isDetail, isForwarded, isRead } from './request-kinds.ts'
+import { dependencyOf, describesCluster, isDetail, isForwarded, isRead } from './request-kinds.ts'
 
 /** Default time limit to open a connection. */
 const DEFAULT_CONNECT_TIMEOUT_MS = 5_000
@@ -57,6 +57,8 @@ export interface RequestOptions {
   readonly maxVersion?: number
   /** For a long poll, the maximum time that the broker may delay the response. It is added to the request timeout. */
   readonly waitMs?: number
+  /** True if the caller compares the response with that of other brokers. */
+  readonly checksSource?: boolean
   /** Receives the address of each broker to which the request is sent. */
   readonly onSend?: (address: string) => void
 }
@@ -83,6 +85,7 @@ export class ClientCore {
   readonly #secondOpinion: SecondOpinion | null = null
   readonly #closeController = new AbortController()
   #nextConnectionNumber = 1
+  #checkedAtMs = Number.NEGATIVE_INFINITY
 
   /** @throws KafkaError INVALID_REQUEST for invalid bootstrap servers. */
   constructor(options: KafkaClientOptions) {
@@ -246,14 +249,8 @@ export class ClientCore {
     options: RequestOptions,
   ): Promise<Res> {
     const mayAskAnother = this.monitor !== null && typeof options.broker === 'string' && isRead(api)
-    // Until the metadata has been checked, any broker can be a bootstrap server that the cluster has fenced.
-    if (
-      this.monitor !== null &&
-      options.broker === 'any' &&
-      api.name !== metadataApi.name &&
-      this.#metadata.brokers.length === 0
-    )
-      await this.metadata({ topics: [] }, options.scope)
+    if (options.broker === 'any' && !options.checksSource && describesCluster(api))
+      await this.#forgetFencedBrokers(options.scope)
     for (let attempt = 1; ; attempt += 1) {
       try {
         return await this.#requestOnce(api, createRequest, options)
@@ -262,6 +259,12 @@ export class ClientCore {
           throw error
       }
     }
+  }
+
+  /** Any broker can be one that the cluster has fenced, until metadata has shown that it is not. */
+  async #forgetFencedBrokers(scope: CallScope): Promise<void> {
+    if (this.monitor !== null && this.runtime.clock.monotonicMs() - this.#checkedAtMs >= CONFIRMED_MS)
+      await this.metadata({ topics: [], fresh: true }, scope)
   }
 
   async #requestOnce<Req, ReqInput, Res, ResInput>(
@@ -409,8 +412,14 @@ export class ClientCore {
       try {
         let address = ''
         const onSend = (sentTo: string) => void (address = sentTo)
-        const response = await this.#sendMetadata(query, { broker: dissenter ?? 'any', scope, onSend })
+        const response = await this.#sendMetadata(query, {
+          broker: dissenter ?? 'any',
+          scope,
+          onSend,
+          checksSource: true,
+        })
         dissenter = (await this.#secondOpinion?.findDissenter(address, response.brokers)) ?? null
+        if (dissenter === null) this.#checkedAtMs = this.runtime.clock.monotonicMs()
         if (dissenter === null || attempt >= MAX_METADATA_ATTEMPTS) return response
       } catch (error) {
         const isLastAttempt = attempt >= MAX_METADATA_ATTEMPTS || scope.remainingMs <= 0

@@ -42,6 +42,11 @@ export function dependencyOf(api: Api, { hasQuorum }: { readonly hasQuorum: bool
   return !hasQuorum && (isForwarded(api) || ZOOKEEPER_NAME.test(api.name)) ? 'zookeeper' : null
 }
 
+/** True if a broker answers from its own metadata, which is outdated once the cluster has fenced it. */
+export function describesCluster({ name }: Api): boolean {
+  return name === 'Metadata' || name === 'DescribeCluster' || name === 'FindCoordinator'
+}
+
 /** True if the response is not worth a wait for a slow broker. */
 export function isDetail({ name }: Api): boolean {
   return DETAIL_NAMES.has(name)

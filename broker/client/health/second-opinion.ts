@@ -7,7 +7,7 @@ import type { Endpoint } from '../connection-pool.ts'
 import { addressOf, type BrokerMonitor } from './broker-monitor.ts'
 
 /** A broker's metadata is believed for this long after another broker has listed it. Kafka needs 9 s to fence a broker. */
-const CONFIRMED_MS = 10_000
+export const CONFIRMED_MS = 10_000
 /** These are asked at once, so that a silent one costs no time. Most calls need their connections next. */
 const WITNESS_COUNT = 3
 const MIN_PATIENCE_MS = 1_500

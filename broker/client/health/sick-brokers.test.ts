@@ -124,6 +124,14 @@ describe('a broker that the cluster has fenced', () => {
     expect(await leaderOf(connect([...brokers, balancer], [`${host}:9092`]))).toBe(2)
   })
 
+  it('does not describe the cluster', async () => {
+    const brokers = createBrokers(3)
+    serveMetadata(brokers, { orders: [1] })
+    serveMetadata(brokers.slice(1), { orders: [2] })
+    const { client, runWithClock } = connect(brokers)
+    expect((await runWithClock(client.admin.describePlacement({ broker: 'any' }))).brokers).toHaveLength(2)
+  })
+
   it('is not believed for more than ten seconds by a client that has used it', async () => {
     const brokers = createBrokers(3)
     serveMetadata(brokers, { orders: [1] })

@@ -42,7 +42,11 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
     list: ({ connectionId }, { signal }) =>
       withAppErrors('Listing groups', async () => {
         const client = access.client(connectionId)
-        const { groups, failedBrokers } = await listGroupsOfAllCoordinators(client, { signal })
+        // The log of a coordinator that is known to be silent is read meanwhile. The second call shares that read.
+        const [{ groups, failedBrokers }] = await Promise.all([
+          listGroupsOfAllCoordinators(client, { signal }),
+          readLoggedGroups(client, { clock, signal }),
+        ])
         const failedIds = failedBrokers.map(({ brokerId }) => brokerId)
         const fromLog = failedIds.length === 0 ? null : await readLoggedGroups(client, { clock, signal })
         const listedIds = new Set(groups.map(({ groupId }) => groupId))
