@@ -74,6 +74,7 @@ function run(flags: AppFlags, releaseDataDirectory: () => void): void {
       closeGuard.watch(window)
       watchPageFailures(window, failureOptions)
     } else if (window.isMinimized()) window.restore()
+    else window.show()
     window.focus()
     return window
   }

@@ -228,8 +228,20 @@ test('asks before it stops a connected client, and goes on in the tray @desktop'
     await desktop.answer(/e2e/, 'Keep Running in the Tray')
     await expect.poll(desktop.countWindows).toBe(0)
     await createTopic(client, { name: 'from-the-tray', values: [Buffer.from('kept')] })
+    // On Wayland, a window can get no `ready-to-show`.
+    await desktop.electron.evaluate(({ app }) => {
+      app.once('browser-window-created', (_event, window) =>
+        setImmediate(() => window.removeAllListeners('ready-to-show')),
+      )
+    })
+    const isVisible = () =>
+      desktop.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible())
     await desktop.startAgain('--no-demo')
     await expect.poll(desktop.readPageText).toContain('from-the-tray')
+    await expect.poll(isVisible).toBe(true)
+    await desktop.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.hide())
+    await desktop.startAgain('--no-demo')
+    await expect.poll(isVisible).toBe(true)
     await desktop.closeWindow()
     await desktop.answer(/e2e/, 'Keep Running in the Tray')
     await expect.poll(desktop.countWindows).toBe(0)

@@ -9,6 +9,9 @@ import { placeOnDisplays, WindowStateStore } from './window-state.ts'
 
 const MIN_WIDTH = 960
 const MIN_HEIGHT = 600
+/** The window appears this long after its page has loaded, and at the latest this long after its creation. */
+const PAINT_WAIT_MS = 200
+const MAX_HIDDEN_MS = 3_000
 
 /** `--surface-chrome` of the UI. The window shows it until the page has loaded. */
 const BACKGROUND_COLORS = { light: '#f0f1f4', dark: '#0f1115' }
@@ -41,7 +44,11 @@ export function openMainWindow(options: {
     },
   })
   if (state.isMaximized) window.maximize()
-  window.once('ready-to-show', () => window.show())
+  const show = () => window.isDestroyed() || window.isVisible() || window.isMinimized() || window.show()
+  window.once('ready-to-show', show)
+  // On Wayland, a hidden window may never paint, and so gets no `ready-to-show` (electron/electron#48859).
+  window.webContents.once('did-finish-load', () => setTimeout(show, PAINT_WAIT_MS))
+  setTimeout(show, MAX_HIDDEN_MS)
   window.on('close', () => store.write({ ...window.getNormalBounds(), isMaximized: window.isMaximized() }))
   restrictNavigation(window)
   window.webContents.on('context-menu', (_event, target) => showTextMenu(window, target))
