@@ -144,7 +144,9 @@ export function historySamples(
     ['Empty', 0],
   ])
   for (const { state = 'Unknown' } of groups) increment(groupCountByState, state)
-  const producedByTopic = new Map(topicNames.map((name) => [name, 0]))
+  const producedByTopic = new Map<string, number>(
+    topicNames.flatMap((name) => (name.startsWith('__') ? [] : [[name, 0] as const])),
+  )
   const metricSamples = groups.map(({ groupId: item, members }) =>
     createSample('group_members', members.length, { item }),
   )

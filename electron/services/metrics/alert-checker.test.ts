@@ -131,3 +131,20 @@ it.each([
   const alerts = new AlertChecker([]).check([rule], [{ ...sample, node: '', item: 'billing' }], 0)
   expect(alerts.map((alert) => describeAlerts(alert, alerts, 'Far').body)).toEqual([`Far, billing: ${text}`])
 })
+
+it.each([
+  ['request_time_p99', 'Produce', 0, 'ok'],
+  ['request_time_p99', 'Produce', 5, 'noData'],
+  ['remote_copy_lag', '', 0, 'ok'],
+  ['remote_copy_lag', '', null, 'noData'],
+  ['under_min_isr', '', 0, 'noData'],
+])('says of %s without samples, for %j at %j produce requests a second: %s', (metric, item, rate, state) => {
+  const rule = { ...LAG_RULE, metric, item }
+  const checker = new AlertChecker([])
+  checker.check(
+    [rule],
+    rate === null ? [] : [{ metric: 'requests', node: '1', item: 'Produce', value: rate }],
+    STEP_MS,
+  )
+  expect(checker.stateOf(rule)).toBe(state)
+})

@@ -9,6 +9,8 @@ import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'
 import { PROBLEMS_METRIC } from './problem-samples.ts'
 import { GROUP_METRICS, isPartial, matchesQuery, mayMissGroups, type Sample } from './sample.ts'
 
+/** A broker has these only for a topic with tiered storage. */
+const TIERING_METRICS = ['remote_failing_replicas', 'remote_copy_lag']
 const MAX_ENDED_ALERTS = 200
 /** Further series of a rule fire when others have resolved. */
 const MAX_FIRING_PER_RULE = 1_000
@@ -159,7 +161,9 @@ export class AlertChecker {
         ({ endedAtMs }) => endedAtMs === null || ++endedCount <= MAX_ENDED_ALERTS,
       )
     const isDecided =
-      series.length > 0 && series.every(({ isBreach }) => isBreach !== null) && !mayMissGroups(query, samples)
+      (series.length > 0 || hasNothingToMeasure(rule, samples)) &&
+      series.every(({ isBreach }) => isBreach !== null) &&
+      !mayMissGroups(query, samples)
     this.#evaluationByRuleId.set(id, { breaches, sampledAtMs, isDecided })
     return ended
   }
@@ -173,6 +177,17 @@ export class AlertChecker {
     this.history = this.history.map((alert) => (alert === firingAlert ? endedAlert : alert))
     return this.#unannounced.has(firingAlert) ? [] : [{ ...endedAlert, ...(endReason && { endReason }) }]
   }
+}
+
+/** True if the brokers' metrics were read, and a rule has no series because its requests or tiered topics do not exist. */
+function hasNothingToMeasure({ metric, item, comparison }: AlertRule, samples: readonly Sample[]): boolean {
+  const { itemKey, isCounter } = resolveMetricDefinition(metric)?.source ?? {}
+  const requests = samples.filter((sample) => sample.metric === 'requests')
+  if (comparison !== 'above' || isCounter || requests.length === 0) return false
+  if (itemKey !== 'request') return TIERING_METRICS.includes(metric)
+  return requests.every(
+    (sample) => sample.value === 0 || !matchesQuery({ metric: 'requests', item: item || undefined }, sample),
+  )
 }
 
 /** Combines the samples of all nodes if the metric describes the whole cluster. */

@@ -192,3 +192,43 @@ it('fires only for the quorum without a leader, and names a group and its lag', 
   }
   expect(runPromtool(rules, [test])).toContain('SUCCESS')
 })
+
+it('fires for a series that is absent or new, as the app does', needsPromtool, () => {
+  const rules = [
+    createRule('Silent', { metric: 'topic_records_in', comparison: 'below', threshold: 1 }),
+    createRule('Busy', { metric: 'topic_records_in', comparison: 'above', threshold: 0 }),
+    createRule('Lag', { metric: 'group_lag', comparison: 'above', threshold: 100 }),
+  ]
+  const at = (name: string, labels: Record<string, string>, values: string) => ({
+    series: name + formatLabels({ job: 'kafka', instance: 'n1', ...labels }),
+    values,
+  })
+  const messages = 'kafka_server_brokertopicmetrics_messagesin_total'
+  const inputSeries = [
+    at('up', {}, '1+0x12'),
+    ...['never', 'once', 'always', '__consumer_offsets'].map((topic) =>
+      at('kafka_log_log_size', { topic }, '9+0x12'),
+    ),
+    at(messages, { topic: 'once' }, '_x10 600+0x2'),
+    at(messages, { topic: 'always' }, '0+150x12'),
+    at('kafka_consumergroup_lag', { consumergroup: 'billing', topic: 'always', partition: '0' }, '60+0x12'),
+    at('kafka_consumergroup_lag', { consumergroup: 'billing', topic: 'always', partition: '1' }, '-1+0x12'),
+    at('kafka_topic_partition_current_offset', { topic: 'always', partition: '1' }, '70+0x12'),
+    at('kafka_topic_partition_oldest_offset', { topic: 'always', partition: '1' }, '20+0x12'),
+  ]
+  const firing: Record<string, string>[] = [
+    { alertname: 'KafkaSilent', topic: 'never' },
+    { alertname: 'KafkaSilent', topic: 'once' },
+    { alertname: 'KafkaBusy', topic: 'once' },
+    { alertname: 'KafkaBusy', topic: 'always' },
+    { alertname: 'KafkaLag', consumergroup: 'billing' },
+  ]
+  const expression = {
+    expr: 'count by (alertname, topic, consumergroup) (ALERTS)',
+    eval_time: '3m',
+    exp_samples: firing.map((labels) => ({ labels: formatLabels(labels), value: 1 })),
+  }
+  expect(
+    runPromtool(rules, [{ interval: '15s', input_series: inputSeries, promql_expr_test: [expression] }]),
+  ).toContain('SUCCESS')
+})

@@ -3,7 +3,7 @@
 import type { AlertRule, MetricQuery } from '#contract/metrics'
 import { hasLabelsInName, toNamePattern } from './exporter-names.ts'
 import { toPrometheusSelector } from './prometheus-reader.ts'
-import { getMetricDefinition } from './sample.ts'
+import { GROUP_METRICS, getMetricDefinition } from './sample.ts'
 
 /** The labels that commonly distinguish the clusters of one Prometheus. `by` ignores a label that a series lacks. */
 const CLUSTER_LABELS = [
@@ -29,7 +29,12 @@ export function toPromql({
   metric,
   by,
   item,
-}: Omit<MetricQuery, 'by'> & { readonly by: MetricQuery['by'] | 'each' }): string | null {
+  comparison,
+}: Omit<MetricQuery, 'by'> & {
+  readonly by: MetricQuery['by'] | 'each'
+  /** That of an alert rule, for which a series that Prometheus lacks must count as it does in the app. */
+  readonly comparison?: AlertRule['comparison']
+}): string | null {
   const { source, prometheus, combine, scope } = getMetricDefinition(metric)
   const series =
     source === undefined
@@ -61,7 +66,31 @@ export function toPromql({
   // Like `toScrape`, add the MBeans that form one series of a node, such as its garbage collectors.
   const isOneSeries = groupByLabels.includes('instance') && (by === 'each' || itemKey === undefined)
   const hasSeveralMBeans = source?.mbean.replace(`${itemKey}=*`, '').includes('*')
-  return `${isOneSeries && hasSeveralMBeans ? 'sum' : combine}${byClause}(${isCounter ? rate : selector})${scale === 1 ? '' : ` * ${scale}`}`
+  let values = isCounter ? rate : selector
+  if (comparison === 'above' && metric === 'group_lag') values = withUncommittedRecords(selector)
+  else if (
+    comparison === 'above' &&
+    isCounter &&
+    itemKey !== undefined &&
+    !hasLabelsInName(series.name) &&
+    !GROUP_METRICS.includes(metric)
+  )
+    values = `${toFirstIncrease(selector)} or ${rate}`
+  const query = `${isOneSeries && hasSeveralMBeans ? 'sum' : combine}${byClause}(${values})${scale === 1 ? '' : ` * ${scale}`}`
+  if (comparison !== 'below' || metric !== 'topic_records_in') return query
+  // A broker has no meter for a topic without a record since its start, but it has the topic's log.
+  return `(${query} or 0 * sum${byClause}(kafka_log_log_size{${toMatcher('topic', item ?? '*')},topic!~"__.*"}))`
+}
+
+/** Kafka creates the counter of a topic or an error with its first event, so `rate` never sees it at 0. */
+function toFirstIncrease(selector: string): string {
+  return `((${selector} unless ${selector} offset 1m) and on (job, instance) (up offset 1m == 1)) / 60`
+}
+
+/** kafka_exporter reports a lag of -1 for a partition without a commit. The app counts all of its records. */
+function withUncommittedRecords(selector: string): string {
+  const records = '(kafka_topic_partition_current_offset - kafka_topic_partition_oldest_offset)'
+  return `(${selector} >= 0) or ((${selector} < 0) * 0 + on (job, instance, topic, partition) group_left () ${records})`
 }
 
 function toMatcher(label: string, value: string): string {
@@ -76,7 +105,7 @@ export function toPrometheusRuleFile(rules: readonly AlertRule[]): string {
   const yamlRules = rules
     .filter(({ isEnabled }) => isEnabled)
     .map(({ name, metric, item, comparison, threshold, forMs, severity }) => {
-      const query = toPromql({ metric, by: 'each', item: item || undefined })
+      const query = toPromql({ metric, by: 'each', item: item || undefined, comparison })
       if (query === null)
         return `      # ${JSON.stringify(name)} is omitted: Kafka has no MBean for this metric.\n`
       const words =
@@ -88,7 +117,11 @@ export function toPrometheusRuleFile(rules: readonly AlertRule[]): string {
       // `promtool` refuses two rules with the same name and labels.
       const count = (nameCounts.get(alertName + severity) ?? 0) + 1
       nameCounts.set(alertName + severity, count)
-      return `      - alert: Kafka${alertName}${count > 1 ? `_${count}` : ''}
+      const limit =
+        metric === 'group_lag' && comparison === 'above'
+          ? '      # Unlike the app, kafka_exporter does not see a topic in which a group has never committed.\n'
+          : ''
+      return `${limit}      - alert: Kafka${alertName}${count > 1 ? `_${count}` : ''}
         expr: ${JSON.stringify(`${query} ${comparison === 'above' ? '>' : '<'} ${threshold}`)}
         for: ${Math.round(forMs / 1_000)}s
         labels:
