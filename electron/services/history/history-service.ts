@@ -19,6 +19,7 @@ import { joinMemberSpans } from './member-spans.ts'
 import { chooseUnjudged } from './past/choose-unjudged.ts'
 import { PastReader } from './past/past-reader.ts'
 import {
+  type GroupSample,
   type OffsetsSnapshot,
   readGroupsSnapshot,
   readOffsetsSnapshot,
@@ -111,7 +112,9 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
       client.link === null
         ? []
         : [...omitted, ...groups.filter((group) => pastReader.isUnread(tracker, group))]
-    const unreadIds = new Set<string>(unread.map(({ groupId }) => groupId))
+    // Every large cluster has stopped groups. A list reports them as stopped, whether or not they are in a crash loop.
+    const isDoubtful = ({ members }: GroupSample) => members.length > 0 || snapshot.groups.length === 1
+    const unreadIds = new Set<string>(unread.filter(isDoubtful).map(({ groupId }) => groupId))
     return (hasPast ? await readGroupStats(sources) : results).map(({ stats, partitions }) => ({
       stats:
         unreadIds.has(stats.groupId) && stats.verdict.kind !== 'stuck'

@@ -296,7 +296,7 @@ function GroupNotice({ detailStream }: { readonly detailStream: StreamView<Group
   return (
     <Notice role="status">
       <span>
-        Out of date: {detailStream.error?.message ?? 'a broker is slow or down.'}{' '}
+        Out of date: {detailStream.error?.message ?? 'the next reading has not arrived yet.'}{' '}
         <Age atMs={readAtMs} prefix="Last read " />; retrying.
       </span>
     </Notice>

@@ -36,7 +36,7 @@ export function GroupsStatusBarText(props: GroupsStatusBarTextProps) {
       {statsError !== null && (
         <span title={errorMessage(statsError)}>Some values are out of date: the last request failed</span>
       )}
-      {isSlow && statsError === null && <span>Some values are out of date: a broker is slow or down</span>}
+      {isSlow && statsError === null && <span>Some values are still loading</span>}
       <Age atMs={updatedAtMs} />
     </StatusBarText>
   )

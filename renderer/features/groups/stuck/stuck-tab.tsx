@@ -131,8 +131,8 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
             onPointerLeave={() => setPointedRows(null)}
           >
             <p>
-              {verdictText} <MembersText detail={detail} /> Offsets do not show which record is the cause: a
-              consumer can fail long after its last commit, or for an unrelated reason.
+              {!isUnknown && verdictText} <MembersText detail={detail} /> Offsets do not show which record is
+              the cause: a consumer can fail long after its last commit, or for an unrelated reason.
             </p>
             <StuckList
               rows={stuck}
