@@ -106,6 +106,7 @@ describe('tidy', () => {
       { 'docs/adr/0001-a.md': '', 'docs/adr/0003-c.md': '' },
       'number 2 is missing',
     ],
+    ['a manual that is too long', { 'README.md': 'word\n'.repeat(110_001) }, 'the manual has 110001 words'],
     ['a guide that is too long', { 'docs/guides/a.md': 'word\n'.repeat(1_001) }, '1001 words'],
     ['a path that does not exist', { 'ARCHITECTURE.md': 'see `broker/gone.ts`' }, 'does not exist'],
   ] satisfies [string, Record<string, string>, string][])('finds %s', (_what, files, message) => {

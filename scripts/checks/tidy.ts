@@ -29,6 +29,9 @@ const MAX_FILE_LINES = 600
 /** Maximum number of words in a guide, as `wc -w` counts them. */
 const MAX_GUIDE_WORDS = 1_000
 
+/** Maximum number of words in the README, the changelog and `docs/`, without the internals and the ADRs. */
+const MAX_MANUAL_WORDS = 110_000
+
 /** A forbidden call, the files in which it is allowed, and the replacement. */
 interface ForbiddenUse {
   readonly pattern: RegExp
@@ -148,6 +151,7 @@ export function findStyleViolations(tree: RepositoryTree): string[] {
     ...checkServiceNeeds(tree.files),
     ...checkAdrNumbers(tree),
     ...checkGuideLengths(tree),
+    ...checkManualLength(tree),
     ...checkArchitecturePaths(tree),
   ]
 }
@@ -258,13 +262,35 @@ function checkGuideLengths({ exists, read }: RepositoryTree): string[] {
   return read('docs/guides')
     .split('\n')
     .flatMap((name) => {
-      const wordCount = read(`docs/guides/${name}`).trim().split(/\s+/).length
+      const wordCount = countWords(read(`docs/guides/${name}`))
       return wordCount > MAX_GUIDE_WORDS
         ? [
             `docs/guides/${name}: ${wordCount} words, the limit is ${MAX_GUIDE_WORDS}; leave out what Loupe says by itself, and move limits and formats to docs/reference`,
           ]
         : []
     })
+}
+
+/** Checks the total length of the pages for users, including the generated pages. */
+function checkManualLength({ exists, read }: RepositoryTree): string[] {
+  const pages = ['docs', 'docs/guides', 'docs/reference'].filter(exists).flatMap((folder) =>
+    read(folder)
+      .split('\n')
+      .filter((name) => name.endsWith('.md'))
+      .map((name) => `${folder}/${name}`),
+  )
+  const wordCount = ['README.md', 'CHANGELOG.md', ...pages]
+    .filter(exists)
+    .reduce((sum, name) => sum + countWords(read(name)), 0)
+  return wordCount > MAX_MANUAL_WORDS
+    ? [
+        `the manual has ${wordCount} words, the limit is ${MAX_MANUAL_WORDS}; remove whole passages, or move rules for rare cases to docs/internals`,
+      ]
+    : []
+}
+
+function countWords(text: string): number {
+  return text.trim().split(/\s+/).length
 }
 
 /** Checks that every path mentioned in ARCHITECTURE.md exists. */
