@@ -11,6 +11,7 @@ export const TRACE_PHRASES = {
   needsAdministrator: 'Ask an administrator to run: ',
   noEnvelope: 'is not an envelope of "schema" and "payload"',
   noJson: 'The bytes are not JSON',
+  windowedKey: 'The key ends with the time of a window',
   javaOutOfMemory: 'The Java worker ran out of',
   pluginNeeds: 'cannot be loaded, because it needs ',
   noPlugin: 'Loupe has no plugin',

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest'
+import { RecordError } from '#broker/ecosystem/connect/tasks/pipeline'
+import { DataError } from '#broker/serde/model/data-error'
 import { explainFailure } from './explain-failure.ts'
 
 const toTrace = (...causes: string[]) =>
@@ -21,6 +23,17 @@ it('names the converter that failed, and offers a dead letter topic', () => {
   ])
   const keyTrace = toTrace(WRAPPER, `${NO_ENVELOPE}\n\tat WorkerSinkTask.convertKey(WorkerSinkTask.java:1)`)
   expect(explainFailure(keyTrace, sink).cause).toMatch(/^The key is plain JSON/)
+})
+
+it('says how to write a windowed table, and not to try another converter', () => {
+  const key = Buffer.concat([Buffer.from('7'), Buffer.from('0000019b76daa800', 'hex')])
+  const step = { stage: 'KEY_CONVERTER', className: 'JsonConverter', label: 'key.converter' } as const
+  const explain = (bytes: Buffer) => {
+    const cause = new DataError('The bytes are not JSON.')
+    return explainFailure(toTrace(new RecordError(step, { cause, origin: undefined, bytes }).message), sink)
+  }
+  expect(explain(key).advice).toMatch(/WINDOWSTART.*pk\.mode=record_value/)
+  expect(explain(Buffer.from('an order of today')).advice).toMatch(/^Choose the converter/)
 })
 
 it('offers a table name for a topic of change capture, whose dots PostgreSQL reads as a database', () => {

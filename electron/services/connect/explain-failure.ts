@@ -44,6 +44,16 @@ const RULES: readonly Rule[] = [
     },
   ],
   [
+    [TRACE_PHRASES.windowedKey],
+    ({ config }) => {
+      const key = config['connector.class']?.startsWith('io.debezium.') ? 'primary.key' : 'pk'
+      return {
+        cause: `${TRACE_PHRASES.windowedKey}, which no converter can read.`,
+        advice: `Select WINDOWSTART and AS_VALUE of each grouping column in the query, so that they are in the value. Then set key.converter=org.apache.kafka.connect.converters.ByteArrayConverter. In a JDBC sink, also set ${key}.mode=record_value and delete.enabled=false, and list these columns in ${key}.fields.`,
+      }
+    },
+  ],
+  [
     [TRACE_PHRASES.noEnvelope, /requires "schema" and "payload"/],
     ({ subject }) => ({
       cause: `${subject} is plain JSON, but the converter expects an envelope with "schema" and "payload".`,

@@ -3,6 +3,7 @@
 import { TRACE_PHRASES, TRANSFORM_LABEL } from '../../../base/fixed-phrases.ts'
 import { setQuotedField } from '../../../base/quoted-text.ts'
 import type { BatchRecord } from '../../../client/index.ts'
+import { detectWindowFormat } from '../../../serde/formats/windowed-key.ts'
 import { ConnectError, DataError } from '../../../serde/model/data-error.ts'
 import { type Data, NULL_DATA } from '../../../serde/model/schema.ts'
 import { commonSettingsFor } from '../common-settings.ts'
@@ -38,22 +39,25 @@ export interface Step {
   readonly label: string
 }
 
+interface StepInput {
+  readonly origin: RecordOrigin | undefined
+  /** What a converter was asked to read. */
+  readonly bytes?: Buffer | null
+}
+
 /** One record has failed in a step. */
 export class RecordError extends ConnectError {
   readonly step: Step
   readonly origin: RecordOrigin | null
 
-  constructor(
-    step: Step,
-    { cause, origin }: { readonly cause: unknown; readonly origin: RecordOrigin | undefined },
-  ) {
+  constructor(step: Step, { cause, origin, bytes }: { readonly cause: unknown } & StepInput) {
     const place =
       origin === undefined
         ? 'A record'
         : `The record at offset ${origin.offset} of ${origin.topic}-${origin.partition}`
-    super(`${place}${TRACE_PHRASES.recordFailed}${step.label}: ${describeCause(cause)}`, {
-      cause,
-    })
+    const isWindowed = step.stage === 'KEY_CONVERTER' && bytes && detectWindowFormat(bytes, 0, bytes.length)
+    const hint = isWindowed ? `${TRACE_PHRASES.windowedKey}. ` : ''
+    super(`${place}${TRACE_PHRASES.recordFailed}${step.label}: ${hint}${describeCause(cause)}`, { cause })
     this.step = step
     this.origin = origin ?? null
   }
@@ -239,7 +243,7 @@ export class Pipeline {
   }: ConnectRecord): BatchRecord | Promise<BatchRecord> {
     this.#topic = topic
     const convert = (step: StepConverter, data: Data) =>
-      runStep(step, undefined, () => step.converter.toBytes(data, topic))
+      runStep(step, { origin: undefined }, () => step.converter.toBytes(data, topic))
     const converters = this.#converters
     return whenAll(
       [
@@ -269,7 +273,7 @@ export class Pipeline {
     const origin = { topic, partition, offset }
     this.#topic = topic
     const convert = (step: StepConverter, bytes: Buffer | null) =>
-      runStep(step, origin, () => step.converter.toData(bytes, topic))
+      runStep(step, { origin, bytes }, () => step.converter.toData(bytes, topic))
     const converters = this.#converters
     return whenAll(
       [
@@ -293,16 +297,16 @@ export class Pipeline {
 /** A failure becomes a rejected promise, so that the promise of another part of the record is never left unhandled. */
 function runStep<Result>(
   step: Step,
-  origin: RecordOrigin | undefined,
+  input: StepInput,
   run: () => Result | Promise<Result>,
 ): Result | Promise<Result> {
   try {
     const result = run()
     return result instanceof Promise
-      ? result.catch((cause: unknown) => Promise.reject(new RecordError(step, { cause, origin })))
+      ? result.catch((cause: unknown) => Promise.reject(new RecordError(step, { cause, ...input })))
       : result
   } catch (cause) {
-    return Promise.reject(new RecordError(step, { cause, origin }))
+    return Promise.reject(new RecordError(step, { cause, ...input }))
   }
 }
 
