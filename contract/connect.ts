@@ -252,7 +252,11 @@ export const connect = {
       isUnreviewed: z.boolean().optional(),
       /** The connectors and the compacted topics that the same plan defines, and that may not exist yet. */
       planned: z
-        .object({ configs: z.array(ConnectorConfig), compactedTopics: z.array(z.string()) })
+        .object({
+          configs: z.array(ConnectorConfig),
+          compactedTopics: z.array(z.string()),
+          uncompactedTopics: z.array(z.string()),
+        })
         .optional(),
     }),
     output: ConfigCompletion,

@@ -36,7 +36,7 @@ export {
   withoutAllowed,
 } from './connectors/mirror/index.ts'
 export { readSettingValues, withoutNulls } from './rest/rest-body.ts'
-export { hasGroupOffsets, listCompactedTopics } from './runtime/sink-facts.ts'
+export { hasGroupOffsets, readTopicKinds } from './runtime/sink-facts.ts'
 export { splitList } from './settings.ts'
 export { hideSecrets } from './system/config-providers.ts'
 export { readHostEnvironment } from './system/host-environment.ts'

@@ -10,7 +10,8 @@ export interface Query {
   /** Returns the right rows. Its columns have the names of those in the sink. */
   readonly select: string
   readonly columns: readonly string[]
-  /** The columns that identify a row, if the key of its record does not. */
+  readonly isStream?: boolean
+  /** The columns that identify a row of a windowed table, whose key no converter can read. */
   readonly valueKey?: readonly string[]
 }
 
@@ -74,7 +75,7 @@ export function generateQueries(seed: number, { shop, topicPrefix }: { shop: Sho
       statement: soldItems.statement
         .replace('CREATE TABLE', 'CREATE STREAM')
         .replace('s.product_id AS product', 's.product_id, AS_VALUE(s.product_id) AS product'),
-      valueKey: ['SALE'],
+      isStream: true,
     },
     {
       name: 'DAILY_SALES',

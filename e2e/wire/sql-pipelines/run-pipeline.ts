@@ -120,7 +120,7 @@ function describeCapture(pipeline: Pipeline, serverConfig: Config, space: string
   }
 }
 
-/** One sink writes all results whose records have the key of their row. For each other result, the user names the key. */
+/** One sink writes the tables, and one the streams. For a windowed table, the user follows the advice of the error. */
 function describeSinks(pipeline: Pipeline, { url, queries }: { url: string; queries: readonly Query[] }) {
   const isDebezium = pipeline.sinkVendor === 'debezium'
   const login = new URL(url.replace(/^jdbc:/, '')).searchParams
@@ -137,9 +137,11 @@ function describeSinks(pipeline: Pipeline, { url, queries }: { url: string; quer
       : { 'connector.class': 'io.confluent.connect.jdbc.JdbcSinkConnector', 'auto.create': 'true' }),
   }
   const key = isDebezium ? 'primary.key' : 'pk'
-  const tables = queries.filter(({ valueKey }) => valueKey === undefined)
+  const tables = queries.filter(({ valueKey, isStream }) => valueKey === undefined && !isStream)
+  const streams = queries.filter(({ isStream }) => isStream)
   const sinks: Record<string, Config> = {
     tables: { ...shared, topics: tables.map(({ name }) => name).join() },
+    streams: { ...shared, topics: streams.map(({ name }) => name).join() },
   }
   for (const { name, valueKey } of queries)
     if (valueKey !== undefined)
@@ -147,7 +149,7 @@ function describeSinks(pipeline: Pipeline, { url, queries }: { url: string; quer
         ...shared,
         topics: name,
         'key.converter': 'org.apache.kafka.connect.converters.ByteArrayConverter',
-        'insert.mode': 'upsert',
+        'delete.enabled': 'false',
         [`${key}.mode`]: 'record_value',
         [`${key}.fields`]: valueKey.join(),
       }

@@ -20,14 +20,17 @@ export async function completeConnectors(
   { wanted, actual }: { readonly wanted: ClusterState; readonly actual: ClusterState },
   offsets: OldOffsetsChoice | undefined,
 ): Promise<Map<string, ConnectorState>> {
+  const topics = [
+    ...[...wanted.topic].map(([topic, { configs }]) => ({
+      topic,
+      isCompacted: configs['cleanup.policy']?.includes('compact') ?? false,
+    })),
+    ...[...wanted.sql.values()].flatMap(({ result }) => result ?? []),
+  ]
   const planned = {
     configs: [...wanted.connector].map(([name, { config }]) => ({ ...config, name })),
-    compactedTopics: [
-      ...[...wanted.topic].flatMap(([name, { configs }]) =>
-        configs['cleanup.policy']?.includes('compact') ? name : [],
-      ),
-      ...[...wanted.sql.values()].flatMap(({ tableTopic }) => tableTopic ?? []),
-    ],
+    compactedTopics: topics.flatMap(({ topic, isCompacted }) => (isCompacted ? topic : [])),
+    uncompactedTopics: topics.flatMap(({ topic, isCompacted }) => (isCompacted ? [] : topic)),
   }
   const choicesByName = new Map<string, readonly Choice[]>()
   const complete = async ([name, state]: [string, ConnectorState]): Promise<[string, ConnectorState]> => {

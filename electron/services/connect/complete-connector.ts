@@ -4,8 +4,8 @@ import { KafkaError } from '#broker'
 import {
   type Addition,
   completeConfig,
-  listCompactedTopics,
   type PlannedObjects,
+  readTopicKinds,
   withPlanned,
 } from '#broker/ecosystem/connect/index'
 import { ConfigCompletion, type ConnectorConfig, type OldOffsetsChoice } from '#contract/connect'
@@ -70,11 +70,12 @@ async function readAdditions(
     ([name, { info, topics = [] }]) =>
       info === undefined ? [] : { config: { ...info.config, name }, topics },
   )
-  const compactedTopics = await listCompactedTopics(call.client, config).catch((error: unknown) => {
-    if (error instanceof KafkaError) return [] // the worker can be reachable while the brokers are not
+  const kinds = await readTopicKinds(call.client, config).catch((error: unknown) => {
+    // The worker can be reachable while the brokers are not.
+    if (error instanceof KafkaError) return { compactedTopics: [], uncompactedTopics: [] }
     throw error
   })
-  const facts = { workerConverters: null, connectors, compactedTopics, database: null }
+  const facts = { workerConverters: null, connectors, ...kinds, database: null }
   return completeConfig(config, withPlanned(facts, config['name'] ?? '', planned))
 }
 

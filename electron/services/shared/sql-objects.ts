@@ -11,8 +11,8 @@ export interface SqlObject {
   /** The streams and tables that must exist first. */
   readonly needs: readonly string[]
   readonly isInsert: boolean
-  /** The topic that CREATE TABLE … AS SELECT writes, which is compacted. */
-  readonly tableTopic?: string
+  /** The topic that CREATE … AS SELECT writes. That of a table is compacted. */
+  readonly result?: { readonly topic: string; readonly isCompacted: boolean }
 }
 
 /** @throws KsqlError for a mistake, and for a statement that defines no object. */
@@ -41,8 +41,12 @@ export function parseSqlObject(script: string, span: Span = { start: 0, end: scr
     fingerprint: JSON.stringify(tokens.map((token) => (token.kind === 'string' ? token.raw : token.text))),
     needs: isInsert ? [node.target.text, ...sources] : sources,
     isInsert,
-    ...(node.kind === 'createAsSelect' &&
-      node.sourceKind === 'TABLE' && { tableTopic: topic?.kind === 'string' ? topic.value : node.name.text }),
+    ...(node.kind === 'createAsSelect' && {
+      result: {
+        topic: topic?.kind === 'string' ? topic.value : node.name.text,
+        isCompacted: node.sourceKind === 'TABLE',
+      },
+    }),
   }
 }
 

@@ -7,6 +7,7 @@ const FACTS: CompletionFacts = {
   workerConverters: {},
   connectors: [],
   compactedTopics: [],
+  uncompactedTopics: [],
   database: { hasSlot: false, publications: [] },
 }
 const JAVA = { workerConverters: null, database: null }
@@ -93,6 +94,20 @@ describe('a sink', () => {
     expect(add({ ...SINK, 'connector.class': 'ElasticsearchSink' }, beside(CAPTURE))).toEqual({
       'behavior.on.null.values': 'delete',
     })
+  })
+
+  it('of Debezium appends the rows of a stream, which can share a key', () => {
+    const sink = { 'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector' }
+    const facts = {
+      uncompactedTopics: ['SOLD', 'far.public.orders', 'routed'],
+      ...beside(CAPTURE, ['routed']),
+    }
+    const toMode = (settings: Record<string, string>) =>
+      add({ ...SINK, ...sink, ...settings }, facts)['primary.key.mode']
+    expect(toMode({ topics: 'SOLD' })).toBeUndefined()
+    expect(toMode({ topics: 'SOLD', 'insert.mode': 'upsert' })).toBe('record_key')
+    for (const topics of ['far.public.orders', 'routed', 'later'])
+      expect(toMode({ topics })).toBe('record_key')
   })
 
   it('appends other records, including the events of an outbox', () => {

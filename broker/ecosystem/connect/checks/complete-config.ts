@@ -22,13 +22,18 @@ export interface PublicationFacts {
   readonly publications: readonly string[]
 }
 
+/** A topic that does not exist, or whose config is unknown, is in neither list. */
+export interface TopicKinds {
+  readonly compactedTopics: readonly string[]
+  readonly uncompactedTopics: readonly string[]
+}
+
 /** What is known about the surroundings of a connector. */
-export interface CompletionFacts {
+export interface CompletionFacts extends TopicKinds {
   /** From `listWorkerConverters`. Null for a Java worker, whose defaults and plugin versions are unknown. */
   readonly workerConverters: Config | null
   /** The connectors of the worker, with the topics that they have written. */
   readonly connectors: readonly { readonly config: Config; readonly topics: readonly string[] }[]
-  readonly compactedTopics: readonly string[]
   /** Null if the database was not checked. */
   readonly database: PublicationFacts | null
 }
@@ -42,6 +47,8 @@ const MAX_IDENTIFIER_LENGTH = 63
 const UNWRAP = /^(ExtractNewRecordState|UnwrapFromEnvelope)$/
 const IGNORES_NULL_SETTING_ON_JAVA = /^(Flatten|EventRouter)/
 const CAPTURE = /(^|\.)(Postgres|MySql|MariaDb|SqlServer|Oracle|Db2)(Connector)?$/
+/** PREFIX.SCHEMA.TABLE */
+const CAPTURED_NAME = /\..+\./
 const TABLE_FILTER = /^(table|schema)\.((in|ex)clude\.list|(white|black)list)$/
 
 /**
@@ -85,9 +92,8 @@ export function completeConfig(config: Config, facts: CompletionFacts): Addition
 }
 
 /** What one plan creates together with a connector. */
-export interface PlannedObjects {
+export interface PlannedObjects extends TopicKinds {
   readonly configs: readonly Config[]
-  readonly compactedTopics: readonly string[]
 }
 
 /** Returns the facts as they will be after a plan. The connector `name` stays as it is, so that it can still be new. */
@@ -107,6 +113,7 @@ export function withPlanned(
     ...facts,
     connectors: [...connectors.values()],
     compactedTopics: [...facts.compactedTopics, ...planned.compactedTopics],
+    uncompactedTopics: [...facts.uncompactedTopics, ...planned.uncompactedTopics],
   }
 }
 
@@ -184,10 +191,10 @@ function runsInLoupe({ config, connector }: ConfigView, { workerConverters }: Co
 }
 
 /** True if a record of the sink's topics replaces the earlier records with its key. */
-function readsChanges({ config, steps }: ConfigView, { connectors, compactedTopics }: CompletionFacts) {
-  if (isDebeziumSink(config) || steps.some(({ shortName }) => UNWRAP.test(shortName))) return true
+function readsChanges({ config, steps }: ConfigView, facts: CompletionFacts) {
+  if (steps.some(({ shortName }) => UNWRAP.test(shortName))) return true
   // The events of an outbox share the key of their aggregate, and do not replace each other.
-  const captures = connectors.filter(
+  const captures = facts.connectors.filter(
     (each) =>
       CAPTURE.test(each.config['connector.class']?.trim() ?? '') &&
       !Object.values(each.config).some((value) => value.includes('EventRouter')),
@@ -198,9 +205,16 @@ function readsChanges({ config, steps }: ConfigView, { connectors, compactedTopi
       return topics.includes(topic) || topic.startsWith(`${prefix}${source['topic.delimiter'] ?? '.'}`)
     })
   const pattern = config['topics.regex']
-  if (pattern !== undefined) return isCaptured(pattern.replaceAll('[.]', '.').replaceAll(/[\\^(]/g, ''))
+  if (pattern !== undefined)
+    return isDebeziumSink(config) || isCaptured(pattern.replaceAll('[.]', '.').replaceAll(/[\\^(]/g, ''))
   const topics = splitList(config['topics'])
-  return topics.length > 0 && topics.every((topic) => isCaptured(topic) || compactedTopics.includes(topic))
+  const hasChanges = (topic: string) => isCaptured(topic) || facts.compactedTopics.includes(topic)
+  if (!isDebeziumSink(config)) return topics.length > 0 && topics.every(hasChanges)
+  // This sink is made for changes, whose capture can run elsewhere or start later. But the rows of a stream can share a key.
+  const isStream = (topic: string) =>
+    facts.uncompactedTopics.includes(topic) && !hasChanges(topic) && !CAPTURED_NAME.test(topic)
+  const asksForKey = config['insert.mode'] !== undefined || config['primary.key.mode'] !== undefined
+  return asksForKey || !topics.some(isStream)
 }
 
 function isDebeziumSink(config: Config): boolean {

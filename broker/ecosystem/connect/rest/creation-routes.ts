@@ -12,7 +12,7 @@ import {
   type PublicationFacts,
   withPlanned,
 } from '../checks/complete-config.ts'
-import { hasGroupOffsets, listCompactedTopics } from '../runtime/sink-facts.ts'
+import { hasGroupOffsets, readTopicKinds } from '../runtime/sink-facts.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
 import type { Config } from '../settings.ts'
 import { callConnector } from './plugin-routes.ts'
@@ -38,7 +38,7 @@ export function creationRoutes(worker: ConnectWorker): HttpRoute[] {
         const facts = {
           workerConverters: listWorkerConverters(options.properties),
           connectors,
-          compactedTopics: await listCompactedTopics(client, config),
+          ...(await readTopicKinds(client, config)),
           database: checksDatabase ? await readPublicationFacts(worker, request, config) : null,
         }
         const planned = readPlanned(getJsonProperty(body, 'planned'))
@@ -68,11 +68,12 @@ function readPlanned(node: JsonNode | undefined): PlannedObjects {
     const list = node && getJsonProperty(node, name)
     return list?.kind === 'array' ? list.items : []
   }
+  const readNames = (name: string) =>
+    readItems(name).flatMap((item) => (item.kind === 'string' ? item.value : []))
   return {
     configs: readItems('configs').map((item) => withoutNulls(readSettingValues(item))),
-    compactedTopics: readItems('compactedTopics').flatMap((item) =>
-      item.kind === 'string' ? item.value : [],
-    ),
+    compactedTopics: readNames('compactedTopics'),
+    uncompactedTopics: readNames('uncompactedTopics'),
   }
 }
 

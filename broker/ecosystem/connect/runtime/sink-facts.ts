@@ -1,5 +1,6 @@
 /** What the cluster knows about a sink that does not exist yet. Each function asks nothing for a config without topics. */
 import type { KafkaClient } from '../../../client/index.ts'
+import type { TopicKinds } from '../checks/complete-config.ts'
 import { type Config, splitList } from '../settings.ts'
 import { sinkGroupId } from '../tasks/sink-task.ts'
 
@@ -18,15 +19,16 @@ export async function hasGroupOffsets(client: KafkaClient, config: Config): Prom
   )
 }
 
-/** Returns the compacted ones of the config's `topics`. A topic whose config cannot be read is left out. */
-export async function listCompactedTopics(client: KafkaClient, config: Config): Promise<string[]> {
+/** Returns the kinds of the config's `topics`. */
+export async function readTopicKinds(client: KafkaClient, config: Config): Promise<TopicKinds> {
   const names = [...new Set(splitList(config['topics']))].filter((name) => TOPIC_NAME.test(name))
-  if (names.length === 0) return []
-  const results = await client.admin.describeConfigs(
-    names.map((name) => ({ type: 'topic', name })),
-    CALL_OPTIONS,
-  )
-  return results.flatMap(({ name, configs }) =>
-    configs.some((each) => each.name === 'cleanup.policy' && each.value?.includes('compact')) ? name : [],
-  )
+  const resources = names.map((name) => ({ type: 'topic' as const, name }))
+  const results = names.length === 0 ? [] : await client.admin.describeConfigs(resources, CALL_OPTIONS)
+  const listTopics = (isCompacted: boolean) =>
+    results.flatMap(({ name, configs }) =>
+      configs.find((each) => each.name === 'cleanup.policy')?.value?.includes('compact') === isCompacted
+        ? name
+        : [],
+    )
+  return { compactedTopics: listTopics(true), uncompactedTopics: listTopics(false) }
 }
