@@ -2,7 +2,7 @@ import { useCallbackRef } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
-import { type Caveat } from '#contract/caveat'
+import { listMessages } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import type { DropType, Stage } from '#contract/query-stages'
 import type { QueryReport } from '#contract/stream-debug'
@@ -16,7 +16,7 @@ import type { MenuAction } from '../../../ui/menu.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { ReprocessButton } from '../streaming/query-notices.tsx'
-import { StreamingResults } from '../streaming/streaming-results.tsx'
+import { RecordErrors, StreamingResults } from '../streaming/streaming-results.tsx'
 import { useStreamingRun } from '../streaming/use-streaming-run.ts'
 import { explainNoOutput, listDrops } from './debug-text.ts'
 import { DropsPanel } from './drops-panel.tsx'
@@ -82,6 +82,7 @@ export function QueryOverview({ report, actions, period, onPeriodChange }: Query
           {report.versions.length > 1 && <ReprocessButton actions={actions} />}
         </Notice>
       )}
+      {query.state === 'running' && <RecordErrors {...query} />}
       <div className="debug-panels">
         <DropsPanel
           report={report}
@@ -92,7 +93,10 @@ export function QueryOverview({ report, actions, period, onPeriodChange }: Query
           <LiveOutput
             key={maskingKey}
             sink={query.sink}
-            caveats={query.caveats}
+            shownMessages={[
+              ...listMessages(query.caveats),
+              ...(query.problem === null ? [] : [query.problem]),
+            ]}
             topic={stages.at(-1)?.detail ?? ''}
           />
         )}
@@ -114,11 +118,11 @@ function findStageAt(stages: readonly Stage[], offset: number): Stage | undefine
 function LiveOutput({
   sink,
   topic,
-  caveats,
+  shownMessages,
 }: {
   readonly sink: string
   readonly topic: string
-  readonly caveats: readonly Caveat[]
+  readonly shownMessages: readonly string[]
 }) {
   const connectionId = useConnectionId()
   const { run, start } = useStreamingRun(undefined)
@@ -140,5 +144,5 @@ function LiveOutput({
     if (isReady) follow()
   }, [isReady, follow])
   if (run?.problem) return <EmptyState title="The result cannot be read">{run.problem.message}</EmptyState>
-  return run === null ? <div /> : <StreamingResults title="Result" run={run} shownCaveats={caveats} />
+  return run === null ? <div /> : <StreamingResults title="Result" run={run} shownMessages={shownMessages} />
 }

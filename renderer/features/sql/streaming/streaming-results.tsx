@@ -1,5 +1,4 @@
 import { memo, useMemo, useState } from 'react'
-import { type Caveat, listMessages } from '#contract/caveat'
 import type { KsqlRecordError } from '#contract/ksql'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
@@ -26,13 +25,15 @@ const VIEWS = ['Table', 'Changes', 'Chart'].map((label) => ({ value: label, labe
 export const StreamingResults = memo(function StreamingResults({
   run,
   title,
-  shownCaveats = [],
+  shownMessages = [],
 }: Pick<RowsProps, 'run' | 'title'> & {
-  /** The caveats that the page has at its top. */
-  readonly shownCaveats?: readonly Caveat[]
+  /** What the page says at its top. */
+  readonly shownMessages?: readonly string[]
 }) {
   const { result, progress } = run
-  const caveats = progress?.caveats?.filter(({ message }) => !listMessages(shownCaveats).includes(message))
+  const caveats = progress?.caveats?.filter(
+    ({ message }) => !shownMessages.some((shown) => message.endsWith(shown)),
+  )
   return (
     <section className="sql-results sql-column" aria-label="Results">
       {result === null ? (
