@@ -7,13 +7,12 @@
  * `electron/services/ksql/` starts a server, or sends the statements to Flink or ksqlDB.
  */
 export type { FlinkTarget } from './flink/flink-target.ts'
-export { quoteText } from './flink/flink-text.ts'
 export type { Query, Span } from './language/ast.ts'
 export { suggestStreaming } from './language/completion.ts'
 export { fingerprintOf, rewrite } from './language/expression-tree.ts'
 export { parseColumns, parseStatement } from './language/parse-statement.ts'
 export { labelOf } from './language/statement-label.ts'
-export { quoteName } from './language/suggest-name.ts'
+export { quoteName, quoteText } from './language/suggest-name.ts'
 export { splitStatements, type Token, tokenize } from './language/tokens.ts'
 export { type Variables, withVariable } from './language/variables.ts'
 export { toConnectorConfig } from './server/connector-statements.ts'

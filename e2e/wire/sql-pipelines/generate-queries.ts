@@ -67,6 +67,18 @@ export function generateQueries(seed: number, { shop, topicPrefix }: { shop: Sho
         'FROM orders WHERE customer_id IS NOT NULL AND paid IS NOT NULL',
       ),
     ),
+    toQuery(
+      'EXTREMES',
+      group({ label: `COALESCE(tier, 'none')` }, 'FROM customers c JOIN orders o ON o.customer_id = c.id', [
+        'MAX(due) AS last_due',
+        'MIN(quantity) AS fewest',
+        'COUNT(DISTINCT quantity) AS sizes',
+      ]),
+    ),
+    toQuery('STAR', {
+      items: [...shop.orderKey.map((name) => `o.${name} AS ${name}`), 'name', 'title'],
+      rest: 'FROM orders o JOIN customers c ON o.customer_id = c.id LEFT JOIN products p ON o.customer_id = p.id',
+    }),
     joined,
     toQuery('LEFT_JOINED', join('LEFT JOIN')),
     { ...byTier, select: `WITH joined AS (${joined.select}) ${byTier.select}` },

@@ -6,11 +6,9 @@ import { runTestScript } from '../engine/run-test-script.ts'
 import { parseStatement } from '../language/parse-statement.ts'
 import { sinkNameOf } from '../language/statement-parts.ts'
 import { quoteName } from '../language/suggest-name.ts'
-import { COUNT_CHANGES_SETTING } from '../plan/count-rows-once.ts'
 import { columnsOf, type DataSource, WINDOW_COLUMNS } from '../plan/data-source.ts'
 import { createColumnReader } from '../plan/plan-source.ts'
 import { createRecordReader } from '../plan/row-serdes.ts'
-import { SKIP_SETTING } from '../plan/stops-query.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type SqlField, type SqlValue } from '../types/sql-type.ts'
 import type { DryRun } from './dry-run.ts'
@@ -20,6 +18,9 @@ import { createHider, selectTestInput, type TestScope } from './test-input.ts'
 
 const MAX_ASSERTIONS = 10_000
 const ITEMS_PER_SLICE = 50
+
+/** The settings that can change a result. */
+const RESULT_SETTINGS = /^(ksql\.|loupe\.(skip|count|round|changed)\.)/
 
 /** What to write. */
 export interface TestRequest extends TestScope {
@@ -98,9 +99,7 @@ function writeSetUp({ plan: { engine, replay, step } }: DryRun) {
   if (statement.kind === 'query') while (engine.catalog.sources.has(sinkName)) sinkName += '_'
   const statements = [
     ...Object.entries(properties).flatMap(([name, value]) =>
-      name.startsWith('ksql.') || name === SKIP_SETTING || name === COUNT_CHANGES_SETTING
-        ? `SET ${quoteText(name)} = ${quoteText(String(value))};`
-        : [],
+      RESULT_SETTINGS.test(name) ? `SET ${quoteText(name)} = ${quoteText(String(value))};` : [],
     ),
     ...[...engine.catalog.types].flatMap(([name, type]) =>
       usesType(name) ? `CREATE TYPE ${quoteName(name)} AS ${formatType(type)};` : [],

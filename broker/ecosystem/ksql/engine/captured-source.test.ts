@@ -7,6 +7,7 @@ import { DAY_MS } from '../../../base/units.ts'
 import { LOGICAL_NAMES, type Schema, Struct, type StructSchema } from '../../../serde/model/schema.ts'
 import { Decimal } from '../../../serde/values/decimal.ts'
 import { formatColumns } from '../plan/plan-persistent-query.ts'
+import { MAX_EXTREME_VALUES } from '../plan/value-counts.ts'
 import { CapturedTables, type CaptureOptions, CONVERTERS } from '../testing/captured-tables.ts'
 
 const id: Schema = { type: 'int32' }
@@ -77,6 +78,11 @@ it.each(CAPTURES.map((options, seed) => ({ seed, ...options })))(
       CASES: 'SELECT id, CASE WHEN b * 2 > 0 THEN 1 ELSE 0 END AS c FROM t',
       JOINED: 'SELECT t.id, u.k FROM t JOIN u ON t.b = u.id',
       OUTER_JOINED: 'SELECT t.id, u.k FROM t LEFT JOIN u ON t.b = u.id',
+      EXTREMES:
+        'SELECT k AS kind, MIN(a) AS low, MAX(b) AS high, COUNT(DISTINCT b) AS n FROM t GROUP BY kind',
+      LABELS: "SELECT id, k || '!' AS label FROM t",
+      SWAPPED: 'SELECT u.k, COUNT(*) AS n FROM u JOIN t ON t.b = u.id GROUP BY 1',
+      STAR: 'SELECT t.id, u.k, v.a FROM t JOIN u ON t.b = u.id LEFT JOIN v ON u.b = v.id',
       COUNTS: 'SELECT n, COUNT(*) AS groups FROM sums GROUP BY n',
     }
     const random = new SeededRandom(seed)
@@ -84,9 +90,14 @@ it.each(CAPTURES.map((options, seed) => ({ seed, ...options })))(
     using database = new DatabaseSync(':memory:')
     const tables = new CapturedTables(options)
     const changers = []
-    for (const name of ['t', 'u']) {
+    for (const name of ['t', 'u', 'v']) {
       database.exec(`CREATE TABLE ${name} (id INT PRIMARY KEY, k TEXT, a INT, b INT)`)
-      const write = await tables.capture(name, { id, k: text, a: number, b: number })
+      const write = await tables.capture(name, {
+        id: name === 'v' ? { type: 'int64' } : id,
+        k: text,
+        a: number,
+        b: name === 't' ? { type: 'int64', optional: true } : number,
+      })
       const change = async (isDelete: boolean) => {
         const row = [
           random.below(6),
@@ -107,7 +118,7 @@ it.each(CAPTURES.map((options, seed) => ({ seed, ...options })))(
       await tables.run(`CREATE TABLE ${name} AS ${query}`)
     }
     for (let round = 0; round < 6; round++) {
-      for (let step = 0; step < 8; step++) await pick(changers)(random.below(3) === 0)
+      for (let step = 0; step < 12; step++) await pick(changers)(random.below(3) === 0)
       for (const name of Object.keys(queries))
         expect(sorted(await tables.rowsOf(name)), name).toEqual(
           sorted(database.prepare(`SELECT * FROM ${name}`).all().map(Object.values)),
@@ -115,6 +126,76 @@ it.each(CAPTURES.map((options, seed) => ({ seed, ...options })))(
     }
   },
 )
+
+it('finds the largest value after more than it keeps have come and gone, or stops', async () => {
+  const tables = new CapturedTables()
+  const write = await tables.capture('t', { id, k: text })
+  const keys = Array.from(
+    { length: MAX_EXTREME_VALUES + 2 },
+    (_, index) => (index * 7) % (MAX_EXTREME_VALUES + 2),
+  )
+  for (const key of keys) await write('r', [key, 'a'])
+  await tables.run("CREATE TABLE t WITH (KAFKA_TOPIC = 't')")
+  await tables.run('CREATE TABLE r AS SELECT k, MAX(id) AS high FROM t GROUP BY k')
+  for (const key of keys.filter((each) => each === 0 || each > 2)) await write('d', [key])
+  expect(await tables.rowsOf('R')).toEqual([['a', 2]])
+  await write('d', [2])
+  expect(await failureOf(tables.rowsOf('R'))).toContain('largest values of a group have been deleted')
+})
+
+it('rounds a quotient, and stops at an error instead of writing NULL', async () => {
+  const { tables, sell } = await captureSales()
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  await tables.run('CREATE TABLE r AS SELECT id, -20.0 / cents AS n FROM sales WHERE id > 2')
+  expect(await tables.rowsOf('R')).toEqual([[3, -6_666_666_666_666_667n]])
+  await sell('c', [4, 'a', 0, 0])
+  expect(await failureOf(tables.rowsOf('R'))).toContain('Division by zero')
+})
+
+/** Runs the query with the setting that the message advises. */
+async function followAdvice(tables: CapturedTables, message: string, query: string) {
+  const [, name = '', value] = /SET '(.*?)' = '(.*?)'/.exec(message) ?? expect.unreachable(message)
+  await tables.run(`CREATE TABLE advised AS ${query}`, { [name]: value })
+  return tables.rowsOf('ADVISED')
+}
+
+it('stops only the queries that read a decimal with too many digits', async () => {
+  const tables = new CapturedTables()
+  const write = await tables.capture('t', { id, k: text, rate: NUMERIC })
+  await write('r', [1, 'a', null])
+  await tables.run("CREATE TABLE t WITH (KAFKA_TOPIC = 't')")
+  await write('u', [1, 'b', new Struct(NUMERIC, [12, new Decimal(666n, 12).toBytes()])])
+  await tables.run('CREATE TABLE other AS SELECT id, k FROM t')
+  expect(await tables.rowsOf('OTHER')).toEqual([[1, 'b']])
+  await tables.run('CREATE TABLE r AS SELECT id, rate FROM t')
+  const message = await failureOf(tables.rowsOf('R'))
+  expect(await followAdvice(tables, message, 'SELECT id, rate FROM t')).toEqual([[1, 7n]])
+})
+
+it.each([
+  ['renamed', { id, x: text, b: text }, [2, 'c', 'd'], [2, 'c', 'd']],
+  ['renamed in the key', { code: id, a: text, b: text }, [2, 'c', 'd'], [2, 'c', 'd']],
+  ['dropped, with a new one at the end', { id, b: text, x: text }, [2, 'd', 'c'], [2, null, 'd']],
+  ['renamed at the end', { id, a: text, x: text }, [2, 'c', 'd'], null],
+])('follows a column that is %s, or asks', async (_change, columns, row, expected) => {
+  const tables = new CapturedTables()
+  await (await tables.capture('t', { id, a: text, b: text }))('r', [1, 'a', 'b'])
+  await tables.run("CREATE TABLE t WITH (KAFKA_TOPIC = 't')")
+  await (await tables.capture('t', columns))('c', row)
+  await tables.run('CREATE TABLE r AS SELECT * FROM t')
+  const rows = await (expected
+    ? tables.rowsOf('R')
+    : followAdvice(tables, await failureOf(tables.rowsOf('R')), 'SELECT * FROM t'))
+  expect(rows).toEqual([[1, 'a', 'b'], expected ?? row])
+})
+
+it('keeps the time of the records in the statement that it advises', async () => {
+  const { tables } = await captureSales()
+  const properties = `KAFKA_TOPIC = 'sale', VALUE_FORMAT = 'AVRO', TIMESTAMP = 'shop', TIMESTAMP_FORMAT = 'yyyy''T'''`
+  const message = await failureOf(tables.run(`CREATE STREAM sales WITH (${properties})`))
+  await tables.run(message.slice(message.indexOf('CREATE ')))
+  expect(tables.engine.catalog.sources.get('SALES')?.timestamp).toEqual({ column: 'SHOP', format: "yyyy'T'" })
+})
 
 it('keeps a large value that an update has not sent', async () => {
   const { tables, sell } = await captureSales()

@@ -13,12 +13,13 @@ import {
 import { KsqlError } from '../types/ksql-error.ts'
 import { containsType, type SqlField } from '../types/sql-type.ts'
 import type { CapturedTopic } from './describe-capture.ts'
-import { writeColumns } from './infer-source.ts'
+import { writeColumns, writeTimestamp } from './infer-source.ts'
 import { defaultFormatOf } from './source-formats.ts'
 import type { StatementContext } from './statement-effect.ts'
 import type { WithClause } from './with-clause.ts'
 
-type Declared = Pick<DataSource, 'name' | 'kind' | 'topic' | 'columns'>
+type Declared = Pick<DataSource, 'name' | 'kind' | 'topic' | 'columns'> &
+  Partial<Pick<DataSource, 'timestamp'>>
 
 /** True if the statement asks for the table's columns. Without CAPTURED, that is a statement whose columns ksqlDB could not infer. */
 export function wantsTableColumns(
@@ -57,7 +58,7 @@ export function resolveCapturedSource(
     )
   if (declared.columns.length === 0 && value?.format === 'JSON')
     throw refuse(
-      `The records in ${topic} have no schema, so the types of their columns are unknown. Set value.converter.schemas.enable=true in the connector, or list the columns.`,
+      `The records in ${topic} have no schema, so the types of their columns are unknown. Set value.converter.schemas.enable=true in the connector, or list the columns. Decimals then need decimal.handling.mode=string in the connector.`,
     )
   const columns = declared.columns.length > 0 ? declared.columns : listColumns(captured)
   const problem =
@@ -81,7 +82,7 @@ export function adviseCapturedStatement(
 
 /** Returns the CREATE statement with all columns. A table without a primary key becomes a stream. With `indent`, each column gets its own line. */
 export function writeCapturedStatement(
-  { name, kind: wantedKind, topic }: Omit<Declared, 'columns'>,
+  { name, kind: wantedKind, topic, timestamp }: Omit<Declared, 'columns'>,
   captured: CapturedTopic,
   indent?: string,
 ): string {
@@ -91,7 +92,7 @@ export function writeCapturedStatement(
     { kind, key: columnsOf(source, 'key'), value: columnsOf(source, 'value') },
     indent,
   )
-  return `CREATE ${kind} ${quoteName(name)} (${columns}) WITH (KAFKA_TOPIC = '${topic}', CAPTURED = true);`
+  return `CREATE ${kind} ${quoteName(name)} (${columns}) WITH (KAFKA_TOPIC = '${topic}', CAPTURED = true${writeTimestamp(timestamp, source.columns)});`
 }
 
 /** @throws KsqlError if a statement would write rows between the change events of a connector. */

@@ -87,7 +87,12 @@ export async function createSource(
   }
   let source: DataSource
   if (isTyped) {
-    source = { ...declared, ...resolveCapturedSource(declared, captured), capture }
+    const columnNames = captured?.value?.columns.map((column) => column.name) ?? []
+    source = {
+      ...declared,
+      ...resolveCapturedSource(declared, captured),
+      capture: { ...capture, columnNames },
+    }
     checkColumns(source.columns, statement)
   } else {
     // The state of the queries on a source depends on its capture, so a replacement keeps that.

@@ -7,7 +7,7 @@ import { isJson, readText } from '../../../serde/text-decoder.ts'
 import { MAX_DECIMAL_DIGITS } from '../../../serde/values/decimal.ts'
 import type { FormatName } from '../formats/format.ts'
 import { inferColumns } from '../formats/formats.ts'
-import { quoteName } from '../language/suggest-name.ts'
+import { quoteName, quoteText } from '../language/suggest-name.ts'
 import { type DataSource, isSystemColumn } from '../plan/data-source.ts'
 import type { SchemaRegistryAccess } from '../plan/schema-access.ts'
 import {
@@ -82,7 +82,12 @@ export async function inferSource(
 
 /** Returns the CREATE statement. With `indent`, each column gets its own line. */
 export function writeCreateStatement(
-  { name, kind, topic }: Pick<DataSource, 'name' | 'kind' | 'topic'>,
+  {
+    name,
+    kind,
+    topic,
+    timestamp,
+  }: Pick<DataSource, 'name' | 'kind' | 'topic'> & Partial<Pick<DataSource, 'timestamp'>>,
   { key, value }: InferredParts,
   indent?: string,
 ): string {
@@ -96,7 +101,19 @@ export function writeCreateStatement(
   )
   const columns = writeColumns({ kind, key: keyColumns, value: valueColumns }, indent)
   const formats = `${key === null ? '' : `KEY_FORMAT = '${key.format}', `}VALUE_FORMAT = '${value?.format ?? 'KAFKA'}'`
-  return `CREATE ${kind} ${quoteName(name)} (${columns}) WITH (KAFKA_TOPIC = '${topic}', ${formats});`
+  return `CREATE ${kind} ${quoteName(name)} (${columns}) WITH (KAFKA_TOPIC = '${topic}', ${formats}${writeTimestamp(timestamp, valueColumns)});`
+}
+
+/** Returns the properties that keep the time of a statement's records, after a comma. Only a text needs the pattern. */
+export function writeTimestamp(
+  timestamp: DataSource['timestamp'] | undefined,
+  columns: readonly SqlField[],
+): string {
+  if (!timestamp) return ''
+  const { column, format } = timestamp
+  const isText = (columns.find(({ name }) => name === column)?.type ?? STRING).kind === 'STRING'
+  const pattern = format !== null && isText ? `, TIMESTAMP_FORMAT = ${quoteText(format)}` : ''
+  return `, TIMESTAMP = ${quoteText(quoteName(column))}${pattern}`
 }
 
 /** Returns the list of columns in a CREATE statement. */

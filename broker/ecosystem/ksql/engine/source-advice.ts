@@ -8,7 +8,7 @@ import type { SampledRecord } from './engine-environment.ts'
 import { inferPart, inferSource, writeCreateStatement } from './infer-source.ts'
 import type { StatementContext } from './statement-effect.ts'
 
-type Source = Pick<DataSource, 'name' | 'kind' | 'topic' | Part>
+type Source = Pick<DataSource, 'name' | 'kind' | 'topic' | 'timestamp' | Part>
 
 const CONVERTERS: Readonly<Partial<Record<DataSource[Part]['format'], string>>> = {
   AVRO: 'io.confluent.connect.avro.AvroConverter',
@@ -45,19 +45,19 @@ export async function adviseStatement(
 }
 
 async function adviseOn(
-  { name, kind, topic }: Source,
+  { name, kind, topic, timestamp }: Source,
   records: readonly SampledRecord[],
   { registry }: StatementContext,
 ): Promise<string> {
   const captured = await describeCapture(records, registry)
   if (captured?.isRecognised && captured.value !== null && (kind === 'STREAM' || captured.key !== null))
-    return ` ${adviseCapturedStatement({ name, kind, topic }, captured)}`
+    return ` ${adviseCapturedStatement({ name, kind, topic, timestamp }, captured)}`
   const parts = await inferSource(topic, records, registry).catch((error: unknown) => {
     if (error instanceof KsqlError) return null // the schema gives no columns, and the caller's error matters more
     throw error
   })
   if (parts === null || parts.value === null) return ''
   const lacksKeys = kind === 'TABLE' && parts.key === null
-  const statement = writeCreateStatement({ name, kind: lacksKeys ? 'STREAM' : kind, topic }, parts)
+  const statement = writeCreateStatement({ name, kind: lacksKeys ? 'STREAM' : kind, topic, timestamp }, parts)
   return `${lacksKeys ? ' The records have no keys, so only a stream can read them.' : ''} This statement reads the topic: ${statement}`
 }

@@ -1,17 +1,22 @@
-/** The operators + - * / %. An overflow is an error, and decimals are never rounded. */
+/** The operators + - * / %. An overflow is an error. Of decimals, only a quotient is rounded. */
 import { type Int64, toInt64 } from '../../../base/int64.ts'
-import { type DecimalType, powerOfTen } from '../../../serde/values/decimal.ts'
+import { type DecimalType, powerOfTen, shiftDecimal } from '../../../serde/values/decimal.ts'
 import type { ExpressionOf } from '../language/ast.ts'
 import { widenNumbers } from '../types/cast.ts'
 import { digitsOf } from '../types/decimal.ts'
-import { KsqlError, type Span } from '../types/ksql-error.ts'
+import { KsqlError } from '../types/ksql-error.ts'
 import { addExactly, checkBigint, checkDouble, checkInteger } from '../types/overflow.ts'
 import { decimalOf, formatType, isNumeric, type SqlType, type SqlValue, STRING } from '../types/sql-type.ts'
 import { untyped } from '../types/value-parts.ts'
+import type { Scope } from './scope.ts'
 import { convertTerm, NULL_OPERAND, type Term } from './term.ts'
 
 type Operator = ExpressionOf<'arithmetic'>['operator']
 type Operations<Value> = Readonly<Record<Operator, (left: Value, right: Value) => Value>>
+
+/** The fewest digits after the point of a quotient, in ksqlDB and in PostgreSQL. */
+const QUOTIENT_SCALE = 6
+const DATABASE_QUOTIENT_SCALE = 16
 
 const INTEGER_OPERATIONS: Operations<number> = {
   '+': (left, right) => checkInteger(left + right),
@@ -47,11 +52,13 @@ const DOUBLE_OPERATIONS: Operations<number> = {
 /** @throws KsqlError. */
 export function compileArithmetic(
   { operator, span }: Pick<ExpressionOf<'arithmetic'>, 'operator' | 'span'>,
-  left: Term,
-  right: Term,
+  [left, right]: readonly [Term, Term],
+  { followsSql }: Scope,
 ): Term {
   if (operator === '+' && left.type.kind === 'STRING' && right.type.kind === 'STRING') {
-    const join = untyped((first: string | null, second: string | null) => `${first}${second}`)
+    const join = untyped((first: string | null, second: string | null) =>
+      followsSql && (first === null || second === null) ? null : `${first}${second}`,
+    )
     return { type: STRING, span, evaluate: (row) => join(left.evaluate(row), right.evaluate(row)) }
   }
   if (!isNumeric(left.type) || !isNumeric(right.type))
@@ -62,7 +69,11 @@ export function compileArithmetic(
   const common = widenNumbers(left.type, right.type)
   const [type, typedOperation] =
     common.kind === 'DECIMAL'
-      ? findDecimalOperation(operator, [digitsOf(left.type), digitsOf(right.type)], span)
+      ? findDecimalOperation(
+          operator,
+          [digitsOf(left.type), digitsOf(right.type)],
+          followsSql ? DATABASE_QUOTIENT_SCALE : QUOTIENT_SCALE,
+        )
       : [
           common,
           (common.kind === 'DOUBLE'
@@ -118,7 +129,7 @@ function multiplyExactly(left: Int64, right: Int64): Int64 {
 function findDecimalOperation(
   operator: Operator,
   [left, right]: readonly [DecimalType, DecimalType],
-  span: Span,
+  minQuotientScale: number,
 ): readonly [SqlType, (left: Int64, right: Int64) => bigint] {
   const [leftWhole, rightWhole] = [left.precision - left.scale, right.precision - right.scale]
   if (operator === '*')
@@ -127,16 +138,11 @@ function findDecimalOperation(
       (first, second) => BigInt(first) * BigInt(second),
     ]
   if (operator === '/') {
-    const scale = Math.max(6, left.scale + right.precision + 1)
-    const factor = powerOfTen(scale - left.scale + right.scale)
-    const divide = (first: Int64, second: Int64) => {
-      const dividend = BigInt(first) * factor
-      if (dividend % BigInt(second) === 0n) return dividend / BigInt(second)
-      throw new KsqlError(
-        `The quotient has more than ${scale} digits after the point. Cast an operand to DOUBLE.`,
-        span,
-      )
-    }
+    const scale = Math.max(minQuotientScale, left.scale + right.precision + 1)
+    // One more digit decides the rounding.
+    const factor = powerOfTen(scale - left.scale + right.scale + 1)
+    const divide = (first: Int64, second: Int64) =>
+      shiftDecimal((BigInt(first) * factor) / BigInt(second), -1, 'half-up')
     return [decimalOf(leftWhole + right.scale + scale, scale), divide]
   }
   const scale = Math.max(left.scale, right.scale)

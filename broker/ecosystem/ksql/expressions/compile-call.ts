@@ -75,12 +75,13 @@ export function compileScalarCall(call: FunctionCall, context: Context): Term {
     )
   const { type, code, acceptsNull, evaluators } = bindCall(call, found.variants, context)
   const run = untyped(code)
+  const passesNull = acceptsNull && !(call.isStandard && context.scope.followsSql)
   return {
     type,
     span,
     evaluate: (row) => {
       const values = evaluators.map((evaluate) => evaluate(row))
-      if (!acceptsNull && values.includes(null)) return null
+      if (!passesNull && values.includes(null)) return null
       try {
         return run(...values)
       } catch (error) {

@@ -39,7 +39,6 @@ describe('expressions', () => {
     ['CAST(1e30 AS BIGINT)', 'out of range for BIGINT'],
     ['CAST(4294967296 AS INT)', 'out of range for INTEGER'],
     ['1 % 0', 'Division by zero'],
-    ['1.0 / 3.0', 'more than 6 digits'],
     ["CAST('x' AS INT)", 'not a whole number'],
     ['CAST(100 AS DECIMAL(3, 1))', 'too large'],
   ])('fails for the row in %s', (sql, message) => {

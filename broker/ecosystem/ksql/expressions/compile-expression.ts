@@ -141,7 +141,11 @@ function compileNode(node: Expression, context: Context): Term {
     case 'sign':
       return compileSign(node, compile(node.operand, context))
     case 'arithmetic':
-      return compileArithmetic(node, compile(node.left, context), compile(node.right, context))
+      return compileArithmetic(
+        node,
+        [compile(node.left, context), compile(node.right, context)],
+        context.scope,
+      )
     case 'comparison':
       return compileComparison(node, context)
     case 'logical': {

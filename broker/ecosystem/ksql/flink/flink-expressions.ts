@@ -5,6 +5,7 @@ import type { Scope } from '../expressions/scope.ts'
 import { BUILT_IN_FUNCTIONS } from '../functions/function-registry.ts'
 import type { Expression, ExpressionOf } from '../language/ast.ts'
 import { fingerprintOf } from '../language/expression-tree.ts'
+import { quoteText } from '../language/suggest-name.ts'
 import { findCast } from '../types/cast.ts'
 import { formatType, isNumeric, NULL_TYPE, type SqlType, STRING, TIMESTAMP } from '../types/sql-type.ts'
 import { isTimeKind } from '../types/time-text.ts'
@@ -12,7 +13,7 @@ import { createTextWriter } from '../types/value-text.ts'
 import { FLINK_FUNCTIONS } from './flink-functions.ts'
 import type { FlinkReport } from './flink-report.ts'
 import { readStored, type StoredColumn } from './flink-table.ts'
-import { quote, quoteText, writeType } from './flink-text.ts'
+import { quote, writeType } from './flink-text.ts'
 
 /** A value that Flink has already: a column, or the result of an earlier step. */
 export type KnownValue = Omit<StoredColumn, 'name'> & { readonly sql: string }

@@ -1,22 +1,14 @@
 /** Describes a stream or table as a Flink table on the same bytes. */
+
 import { MINUTE_MS } from '../../../base/units.ts'
 import type { Span } from '../language/ast.ts'
-import { quoteName } from '../language/suggest-name.ts'
+import { quoteName, quoteText } from '../language/suggest-name.ts'
 import { columnsOf, type DataSource, type Part } from '../plan/data-source.ts'
 import { BIGINT, INTEGER, type SqlField, type SqlType, STRING } from '../types/sql-type.ts'
 import { respell, type Spellings } from './field-spellings.ts'
 import type { FlinkReport } from './flink-report.ts'
 import type { FlinkTarget } from './flink-target.ts'
-import {
-  fromDays,
-  fromMillis,
-  quote,
-  quoteText,
-  toDays,
-  toMillis,
-  writeInterval,
-  writeType,
-} from './flink-text.ts'
+import { fromDays, fromMillis, quote, toDays, toMillis, writeInterval, writeType } from './flink-text.ts'
 
 /** Flink's default of one hour is more than brokers allow. */
 const TRANSACTION_TIMEOUT_MS = 15 * MINUTE_MS

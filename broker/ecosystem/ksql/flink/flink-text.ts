@@ -12,11 +12,6 @@ export function quote(name: string): string {
   return `\`${name.replaceAll('`', '``')}\``
 }
 
-/** Returns a string literal. */
-export function quoteText(text: string): string {
-  return `'${text.replaceAll("'", "''")}'`
-}
-
 /** Returns Flink's name for a type. */
 export function writeType(type: SqlType): string {
   switch (type.kind) {

@@ -1,6 +1,7 @@
 /** Writes the whole Flink script for a query: its settings, its tables, and its SELECT or INSERT. */
 import { SECOND_MS } from '../../../base/units.ts'
 import type { Span } from '../language/ast.ts'
+import { quoteText } from '../language/suggest-name.ts'
 import { type DataSource, type Part, type SourceColumn } from '../plan/data-source.ts'
 import type { QueryBody } from '../plan/plan-query.ts'
 import { BIGINT, formatType } from '../types/sql-type.ts'
@@ -9,7 +10,7 @@ import type { FlinkReport } from './flink-report.ts'
 import { type FlinkSelect, writeSelect } from './flink-select.ts'
 import { FlinkTable, writeStored } from './flink-table.ts'
 import type { FlinkTarget } from './flink-target.ts'
-import { quote, quoteText } from './flink-text.ts'
+import { quote } from './flink-text.ts'
 
 /** For a query without GRACE PERIOD. The default grace of 24 hours would hold back each result for a day. */
 export const DEFAULT_WATERMARK_DELAY_MS = 5 * SECOND_MS

@@ -1,7 +1,16 @@
 /** Reads the rows of a database table from Debezium's change events, with or without ExtractNewRecordState. */
-import { type Data, findField, isMap, NULL_DATA, Struct } from '../../../serde/model/schema.ts'
+import {
+  cacheBySchema,
+  type Data,
+  findField,
+  isMap,
+  NULL_DATA,
+  Struct,
+  type StructSchema,
+} from '../../../serde/model/schema.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { withKsqlErrors } from '../types/with-ksql-errors.ts'
+import { type ColumnRules, compileColumns } from './captured-columns.ts'
 import { createConnectDecoder } from './connect-decoder.ts'
 import type { FormatSpec, ReaderOptions, RowReader } from './format.ts'
 import { createDataReader } from './formats.ts'
@@ -26,9 +35,15 @@ export function isChangeEvent(data: Data): boolean {
 }
 
 /** Returns the reader of the keys or the rows. A delete is null. A row is followed by one more value, which is true for a known update. */
-export function createChangeReader(spec: FormatSpec, { findSchema }: ReaderOptions): RowReader {
+export function createChangeReader(
+  spec: FormatSpec,
+  { findSchema, rules }: ReaderOptions & { readonly rules: ColumnRules },
+): RowReader {
   const decode = createConnectDecoder(findSchema)
-  const toRow = createDataReader(spec)
+  const readData = createDataReader(spec)
+  const readerOf = cacheBySchema((schema: StructSchema) => compileColumns(schema, spec.columns, rules))
+  const toRow = (data: Data) =>
+    data.value instanceof Struct ? readerOf(data.value.schema)(data.value.values) : readData(data)
   if (spec.isKey) return withKsqlErrors((bytes) => toRow(decode(bytes)))
   return withKsqlErrors((bytes) => {
     const data = decode(bytes)
@@ -36,8 +51,8 @@ export function createChangeReader(spec: FormatSpec, { findSchema }: ReaderOptio
     const operation = readMember(data, isEvent ? 'op' : OPERATION_FIELD)?.value
     if (operation === 't')
       throw new KsqlError(
-        'The table was truncated, and a query cannot remove all of its rows. Delete the records of the topic up to the time of this one, ' +
-          'empty the tables that sinks fill from the result, and run REPROCESS with DELETE TOPIC.',
+        'The table was truncated, and a query cannot remove all of its rows. Delete the records of the topic up to and including this one, and ' +
+          `run SET 'loupe.allow.deleted.records' = 'true'; and REPROCESS with DELETE TOPIC.`,
         undefined,
         { code: 'advised' },
       )

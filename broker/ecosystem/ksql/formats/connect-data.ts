@@ -16,7 +16,7 @@ import {
   toUnsigned,
   type Value,
 } from '../../../serde/model/schema.ts'
-import { Decimal } from '../../../serde/values/decimal.ts'
+import { Decimal, type Rounding } from '../../../serde/values/decimal.ts'
 import { findCast } from '../types/cast.ts'
 import { fitDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
@@ -144,8 +144,12 @@ export function findName(fields: readonly { readonly name: string }[], name: str
 }
 
 /** Returns a function that converts the values of a schema. It throws KsqlError for a value that does not fit the type. */
-export function createValueReader(schema: Schema, type: SqlType): (value: Value) => SqlValue {
-  const read = untyped(compile(schema, type))
+export function createValueReader(
+  schema: Schema,
+  type: SqlType,
+  rounding: Rounding | 'exact' = 'exact',
+): (value: Value) => SqlValue {
+  const read = untyped(compile(schema, type, rounding))
   return (value) => (value === null ? null : read(value))
 }
 
@@ -213,9 +217,9 @@ function compileText(schema: Schema): (value: never) => string {
     : (value: Value) => formatJavaText(schema, value)
 }
 
-function compile(schema: Schema, type: SqlType): (value: never) => SqlValue {
+function compile(schema: Schema, type: SqlType, rounding: Rounding | 'exact'): (value: never) => SqlValue {
   if (type.kind === 'ARRAY' && schema.type === 'array') {
-    const read = createValueReader(schema.items, type.item)
+    const read = createValueReader(schema.items, type.item, rounding)
     return (items: Value) => (isArray(items) ? items.map(read) : null)
   }
   if (type.kind === 'MAP' && schema.type === 'map') {
@@ -235,14 +239,14 @@ function compile(schema: Schema, type: SqlType): (value: never) => SqlValue {
   }
   if (type.kind === 'DECIMAL' && schema.name === VARIABLE_DECIMAL_NAME)
     return ({ values: [scale, bytes] }: Struct) =>
-      Buffer.isBuffer(bytes) ? fitDecimal(Decimal.fromBytes(bytes, Number(scale)), type, 'exact') : null
+      Buffer.isBuffer(bytes) ? fitDecimal(Decimal.fromBytes(bytes, Number(scale)), type, rounding) : null
   const textKind = TEXT_TIME_KINDS[schema.name ?? '']
   if (textKind === type.kind) return (text: string) => parseTimeText(textKind, text.replace(/Z$/, ''))
   if (isUint64(schema)) return compileUnsigned(type)
   const from = toSqlType(schema, true)
   if (type.kind === 'STRING' && from.kind !== 'STRING') return compileText(schema)
   if (type.kind === 'DECIMAL' && from.kind === 'DECIMAL')
-    return (value: Decimal) => fitDecimal(value, type, 'exact')
+    return (value: Decimal) => fitDecimal(value, type, rounding)
   const timeType = findTimeType(schema)
   const readTime = timeType && createTimeReader(timeType, type.kind)
   if (readTime) return readTime

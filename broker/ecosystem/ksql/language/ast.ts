@@ -59,8 +59,9 @@ export type Literal =
 /** `NAME` or `SOURCE.NAME`. */
 export type ColumnReference = Node<'column', { source: string | null; name: string }>
 
-/** `NAME(arguments)`, with the name in upper case. `COUNT(*)` has no arguments. Lambdas are the last arguments. */
-export type FunctionCall = Node<'call', { name: string; arguments: readonly Expression[] }>
+/** `NAME(arguments)`, with the name in upper case. `COUNT(*)` has no arguments. Lambdas are the last arguments.
+ * `isStandard` marks CONCAT that is written as `||`, and COUNT_DISTINCT that is written as `COUNT(DISTINCT …)`. */
+export type FunctionCall = Node<'call', { name: string; arguments: readonly Expression[]; isStandard?: true }>
 
 /** `x => body` or `(x, y) => body`. It occurs only as an argument of a function. */
 export type Lambda = Node<'lambda', { parameters: readonly string[]; body: Expression }>

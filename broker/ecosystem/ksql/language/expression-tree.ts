@@ -83,7 +83,9 @@ export function findNodes<Found extends Expression>(
   return isMatch(root) ? [root] : childrenOf(root).flatMap((child) => findNodes(child, isMatch))
 }
 
-/** Returns a text that is equal for two expressions if they differ only in their spans. */
+/** Returns a text that is equal for two expressions if they differ only in their spans and spellings. */
 export function fingerprintOf(node: Expression): string {
-  return JSON.stringify(node, (name, value: unknown) => (name === 'span' ? undefined : value))
+  return JSON.stringify(node, (name, value: unknown) =>
+    name === 'span' || name === 'isStandard' ? undefined : value,
+  )
 }

@@ -69,7 +69,8 @@ class ExpressionParser {
     const operator = this.#reader.expectOneOf(['OR', 'AND', '||', '+', '-', '*', '/', '%'])
     const right = this.read(level + 1)
     const span = this.#reader.spanFrom(start)
-    if (operator === '||') return { kind: 'call', name: 'CONCAT', arguments: [left, right], span }
+    if (operator === '||')
+      return { kind: 'call', name: 'CONCAT', arguments: [left, right], isStandard: true, span }
     if (operator === 'OR' || operator === 'AND') return { kind: 'logical', operator, left, right, span }
     return { kind: 'arithmetic', operator, left, right, span }
   }
@@ -251,11 +252,19 @@ class ExpressionParser {
       reader.expect('* )')
       return { kind: 'call', name, arguments: [], span: reader.spanFrom(start) }
     }
-    if (reader.isAt('DISTINCT'))
-      throw reader.error(
-        'DISTINCT is not available here. Use COUNT_DISTINCT or COLLECT_SET.',
-        reader.peek().span,
-      )
+    if (reader.isAt('DISTINCT')) {
+      if (name !== 'COUNT') throw reader.error('DISTINCT is available only in COUNT.', reader.peek().span)
+      reader.next()
+      const value = this.read()
+      reader.expect(')')
+      return {
+        kind: 'call',
+        name: 'COUNT_DISTINCT',
+        arguments: [value],
+        isStandard: true,
+        span: reader.spanFrom(start),
+      }
+    }
     let index = 0
     const values = reader.listUntil(')', (): Expression => {
       const isUnitAllowed =

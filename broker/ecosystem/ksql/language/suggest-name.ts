@@ -13,6 +13,11 @@ export function quoteName(name: string): string {
     : `\`${name.replaceAll('`', '``')}\``
 }
 
+/** Returns a string literal. */
+export function quoteText(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`
+}
+
 /** Returns a sentence such as ` Did you mean ORDERS?`, with a space before it, or an empty string if no name is near. */
 export function suggestName(name: string, candidates: Iterable<string>): string {
   if (name.length > MAX_COMPARED_LENGTH) return ''

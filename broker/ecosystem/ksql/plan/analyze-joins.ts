@@ -3,7 +3,7 @@ import type { ColumnReference, Expression, Join, Query, SourceKind } from '../la
 import { findNodes, fingerprintOf } from '../language/expression-tree.ts'
 import { quoteName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
-import { columnsOf } from './data-source.ts'
+import { captureOf, columnsOf } from './data-source.ts'
 import { columnReference } from './plan-context.ts'
 import type { QueryNames, QuerySource } from './resolve-names.ts'
 
@@ -52,11 +52,24 @@ export function analyzeJoins(query: Query, names: QueryNames): JoinStep[] {
     else if (!isForeignKey) keyExpressions = [...(isLeftKeyed ? keyExpressions : [leftKey]), rightKey]
     const step = { clause, right, leftKey, rightKey, isForeignKey, isLeftKeyed, isRightKeyed, keyExpressions }
     checkKinds(step, first.source.kind)
-    if (isForeignKey) checkForeignKey(step, { first, index })
+    if (isForeignKey)
+      checkForeignKey(step, { first, isAllowed: index === 0 || captureOf(names.sources)?.isTyped === true })
     else checkCoPartitioning(step, first)
     steps.push(step)
   }
   return steps
+}
+
+/** True if the first join of two tables follows a foreign key from right to left, and keeps no row of the left table without a partner. */
+export function canSwapFirstJoin({ joins: [clause] }: Query, names: QueryNames): boolean {
+  const [left, right] = names.sources
+  if (clause === undefined || right === undefined || /LEFT|OUTER/.test(clause.type)) return false
+  const { leftKey, rightKey } = splitCondition(clause, { names, leftCount: 1 })
+  return (
+    [left, right].every(({ source }) => source.kind === 'TABLE') &&
+    includesExpression(singleKeyOf(left), leftKey) &&
+    !includesExpression(singleKeyOf(right), rightKey)
+  )
 }
 
 function singleKeyOf(source: QuerySource): Expression[] {
@@ -101,7 +114,10 @@ function splitCondition(
   return { leftKey, rightKey }
 }
 
-function checkKinds({ clause, right, rightKey, isRightKeyed }: JoinStep, leftKind: SourceKind): void {
+function checkKinds(
+  { clause, right, rightKey, isLeftKeyed, isRightKeyed }: JoinStep,
+  leftKind: SourceKind,
+): void {
   const name = quoteName(right.source.name)
   if (right.source.kind === 'STREAM') {
     if (leftKind === 'TABLE')
@@ -127,15 +143,19 @@ function checkKinds({ clause, right, rightKey, isRightKeyed }: JoinStep, leftKin
       keyNames.length === 1
         ? `on its primary key, ${keyNames.join('')}`
         : `on a primary key of one column, but its key is ${keyNames.join(', ')}`
-    throw new KsqlError(`The table ${name} can be joined only ${rule}.`, rightKey.span)
+    const advice =
+      leftKind === 'TABLE' && isLeftKeyed
+        ? ` Put ${name} first, or group it by this column in a table of its own, and join that table.`
+        : ''
+    throw new KsqlError(`The table ${name} can be joined only ${rule}.${advice}`, rightKey.span)
   }
 }
 
 function checkForeignKey(
   { clause, right, leftKey }: JoinStep,
-  { first, index }: { first: QuerySource; index: number },
+  { first, isAllowed }: { first: QuerySource; isAllowed: boolean },
 ): void {
-  if (index > 0)
+  if (!isAllowed)
     throw new KsqlError(
       'This is not the key of the joins before it, and only the first join of a query can use a foreign key.',
       leftKey.span,

@@ -7,6 +7,7 @@ import { quoteName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { analyzeJoins, includesExpression, isColumn, type JoinStep } from './analyze-joins.ts'
 import { WINDOW_COLUMNS } from './data-source.ts'
+import { rewriteDatabaseSpellings } from './database-spellings.ts'
 import { columnReference, type PlanContext, scopeOf } from './plan-context.ts'
 import { QueryNames } from './resolve-names.ts'
 import { expandSelectList, type SelectedColumn } from './select-list.ts'
@@ -32,10 +33,11 @@ export interface AnalyzedQuery {
 
 /** @throws KsqlError */
 export function analyzeQuery(
-  query: Query,
+  written: Query,
   context: PlanContext,
   { isPersistent }: { readonly isPersistent: boolean },
 ): AnalyzedQuery {
+  const query = rewriteDatabaseSpellings(written, context)
   const names = new QueryNames(query, context)
   const joins = analyzeJoins(query, names)
   const lastJoin = joins.at(-1)

@@ -43,9 +43,12 @@ export function countRowsOnce(
   const name = `once-${source.name}`
   const refuse = (change: string) =>
     new KsqlError(
-      `A row was ${change}, and an aggregation of a stream cannot take it back. Query a table instead: ` +
+      `A row was ${change}, and an aggregation of a stream cannot take it back. Declare a table: ` +
         `CREATE TABLE ${quoteName(`${source.name}_TABLE`)} WITH (KAFKA_TOPIC = '${source.topic}'); ` +
-        `For the totals of each day, use GROUP BY CAST(… AS DATE). To treat each change as an event, run SET '${COUNT_CHANGES_SETTING}' = 'true'; before the query.`,
+        (totals === 'latest'
+          ? 'It has the current rows, so use it instead of this result. '
+          : 'Then drop this result, and create it again from the table. For the totals of each day, use GROUP BY CAST(… AS DATE). ') +
+        `To treat each change as an event, run SET '${COUNT_CHANGES_SETTING}' = 'true'; before the query.`,
       span,
       { code: 'advised' },
     )

@@ -39,6 +39,8 @@ export interface Capture {
   readonly hasRowKeys: boolean
   /** A column gives the records their time, so those of a snapshot are in no order. */
   readonly isUnordered: boolean
+  /** All columns of the table when a typed source was declared, by which a renamed column is found. */
+  readonly columnNames?: readonly string[]
 }
 
 /** A stream or table. */

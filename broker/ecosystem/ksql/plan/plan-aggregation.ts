@@ -56,7 +56,10 @@ export function planAggregation(
     ...calls.flatMap((call) => call.arguments.filter((node) => !isLiteral(node))),
     ...origins,
   ].map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
-  const compile = (call: FunctionCall) => ({ call, ...compileSqlAggregate(call, inputs, context) })
+  const compile = (call: FunctionCall) => ({
+    call,
+    ...compileSqlAggregate(call, inputs, { ...context, isTable: flow.records.kind === 'TABLE' }),
+  })
   const aggregates = calls.map(compile)
   checkAggregates(aggregates, { flow, analyzed })
   const isCaptured = captureOf(analyzed.names.sources) !== undefined

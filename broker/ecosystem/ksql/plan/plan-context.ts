@@ -14,6 +14,9 @@ import type { SchemaRegistryAccess } from './schema-access.ts'
 /** The settings of a session or query, such as `auto.offset.reset`. */
 export type Properties = Readonly<Record<string, unknown>>
 
+/** With this setting, a query skips the records that it cannot use, as ksqlDB does. */
+export const SKIP_SETTING = 'loupe.skip.records'
+
 /** The catalog and the settings at the time of planning. */
 export interface PlanContext {
   /** For a query of an earlier release. A longer grace period would open windows again whose state it has deleted. */
@@ -71,6 +74,7 @@ export function scopeOf(layout: Layout, context: PlanContext): Scope {
     functions: context.functions,
     feedsAggregation: context.feedsAggregation,
     followsSql: context.followsSql,
+    stopsAtErrors: context.followsSql && !readFlag(context.properties, SKIP_SETTING),
     properties: context.properties,
   }
 }
@@ -85,7 +89,7 @@ export function reportingErrors(scope: Scope, compile: (scope: Scope) => Compile
   let sink: ErrorSink | undefined
   const onError = (error: KsqlError) => {
     if (error.code === 'overflow') throw error
-    if (scope.feedsAggregation) throw toWrongTotal(error)
+    if (scope.feedsAggregation || scope.stopsAtErrors) throw toWrongTotal(error)
     sink?.report(error)
   }
   const { type, evaluate } = compile({ ...scope, onError })

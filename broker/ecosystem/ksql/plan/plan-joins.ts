@@ -108,8 +108,9 @@ interface JoinInputs {
 
 function planJoin(step: JoinStep, inputs: JoinInputs): Flow {
   const { left, right, planning, addedKey } = inputs
-  const leftKey = compileEvaluator(step.leftKey, scopeOf(left.layout, planning.context))
   const rightKey = compileEvaluator(step.rightKey, scopeOf(right.layout, planning.context))
+  const ownKey = compileEvaluator(step.leftKey, scopeOf(left.layout, planning.context))
+  const leftKey = planning.context.followsSql ? fitInteger(ownKey, rightKey.type, step) : ownKey
   const { type } = leftKey
   if (!isSameType(type, rightKey.type)) {
     throw new KsqlError(
@@ -161,6 +162,19 @@ function planJoin(step: JoinStep, inputs: JoinInputs): Flow {
     keyColumns,
     window: left.window,
     stateSignature: [...left.stateSignature, ...right.stateSignature, `join ${JSON.stringify(description)}`],
+  }
+}
+
+/** A database compares an INT with a BIGINT. Both have the same values here, and a value outside of the INT range matches no row. */
+function fitInteger(key: Evaluator, type: SqlType, { isLeftKeyed, isForeignKey }: JoinStep): Evaluator {
+  if (!isLeftKeyed && key.type.kind === 'INTEGER' && type.kind === 'BIGINT') return { ...key, type }
+  if (!isForeignKey || key.type.kind !== 'BIGINT' || type.kind !== 'INTEGER') return key
+  return {
+    type,
+    evaluate: (row, errors) => {
+      const value = key.evaluate(row, errors)
+      return typeof value === 'number' && value === (value | 0) ? value : null
+    },
   }
 }
 

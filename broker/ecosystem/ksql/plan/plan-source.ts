@@ -67,9 +67,10 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
   // A table keeps all columns, so that a replacement of the query finds those that it adds.
   const isUsed = (name: string) => source.kind === 'TABLE' || planning.usesColumn(alias, name)
   const columns = readableColumnsOf(source).filter(({ name }) => isUsed(name))
-  const neededColumns = columnsOf(source, 'value').map(
-    ({ name }) => isUsed(name) || name === source.timestamp?.column,
+  const usedColumns = columnsOf(source, 'value').map(
+    ({ name }) => planning.usesColumn(alias, name) || name === source.timestamp?.column,
   )
+  const neededColumns = usedColumns.map((isRead) => isRead || source.kind === 'TABLE')
   const { capture } = source
   const keyColumns = columnsOf(source, 'key')
   const isCountedOnce = source.kind === 'STREAM' && capture?.hasRowKeys && !OPERATION_COLUMNS.some(isUsed)
@@ -79,7 +80,7 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
       totals !== undefined && keyColumns.length === 0
         ? KEY_BYTES
         : withWindow(createSourceSerde(source, 'key', context), source.window),
-    value: createSourceSerde(source, 'value', { registry: context.registry, neededColumns }),
+    value: createSourceSerde(source, 'value', { ...context, neededColumns, usedColumns }),
   }
   planning.readers.push({ topic: source.topic, ...serdes })
   const timestamp = compileSourceTime(source, context, planning.resultTime)

@@ -4,13 +4,14 @@ import { describeError } from '../../../base/logger.ts'
 import { findRuleRefusal, loadConditions } from '../../../registry-client/write-rules.ts'
 import { readSchemaFrame } from '../../../serde/schema-frame.ts'
 import { type Serde, serdes, type Windowed } from '../../streams/index.ts'
+import { CHANGED_COLUMN_SETTING, ROUND_SETTING } from '../formats/captured-columns.ts'
 import { createChangeReader } from '../formats/change-events.ts'
 import type { FormatSpec, RegisteredSchema, RowReader, RowWriter } from '../formats/format.ts'
 import { createRowReader, createRowWriter, createSchema, FORMATS, inferColumns } from '../formats/formats.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { isSameType, type Row, type SqlField } from '../types/sql-type.ts'
 import { type DataSource, formatSpecOf, type KeyWindow, type Part, readsChangeEvents } from './data-source.ts'
-import type { Properties } from './plan-context.ts'
+import { type Properties, readFlag } from './plan-context.ts'
 import { SchemaCache, type SchemaRegistryAccess } from './schema-access.ts'
 
 /** The key of a record in a query: the values of the key columns, with a window if the source has one. */
@@ -41,11 +42,14 @@ export function createSourceSerde(
   {
     registry,
     neededColumns,
+    usedColumns = neededColumns,
     properties = {},
   }: {
     readonly properties?: Properties
     readonly registry: SchemaRegistryAccess
     readonly neededColumns?: readonly boolean[]
+    /** Those of the needed columns that the query reads now. */
+    readonly usedColumns?: readonly boolean[] | undefined
   },
 ): Serde<Row | null> {
   const spec = formatSpecOf(source, part)
@@ -56,7 +60,22 @@ export function createSourceSerde(
     return {
       // Only tests and dry runs write the rows of a captured table.
       ...createPlainSerde({ ...spec, format: 'CONNECT_JSON' }),
-      deserialize: createChangeReader({ ...spec, format: 'CONNECT_JSON' }, { findSchema: cache.find }),
+      deserialize: createChangeReader(
+        { ...spec, format: 'CONNECT_JSON' },
+        {
+          findSchema: cache.find,
+          rules: {
+            knownNames:
+              part === 'key'
+                ? spec.columns.map(({ name }) => name.toUpperCase())
+                : (source.capture?.columnNames ?? []),
+            usedColumns,
+            roundsDecimals: part === 'value' && readFlag(properties, ROUND_SETTING) === true,
+            // A row cannot do without its key, so another name there can only be a new name.
+            changedColumns: part === 'key' ? 'renamed' : properties[CHANGED_COLUMN_SETTING],
+          },
+        },
+      ),
       prepare: (batch) => cache.load(batch),
     }
   if (FORMATS[spec.format].schemaType === null) return createPlainSerde(spec, neededColumns)

@@ -15,6 +15,7 @@ import {
 } from '../types/sql-type.ts'
 import { untyped } from '../types/value-parts.ts'
 import { type Layout, type PlanContext, scopeOf } from './plan-context.ts'
+import { compileValueCounts } from './value-counts.ts'
 
 /** A total has room for 10^12 of the largest values. */
 const SPARE_DIGITS = 12
@@ -23,9 +24,11 @@ const SPARE_DIGITS = 12
 export function compileSqlAggregate(
   call: FunctionCall,
   inputs: Layout,
-  context: PlanContext,
+  context: PlanContext & { readonly isTable: boolean },
 ): CompiledAggregate {
   const own = compileAggregate(call, scopeOf(inputs, context))
+  const takesRowsBack = context.followsSql && context.isTable && /^(MIN|MAX|COUNT_DISTINCT)$/.test(call.name)
+  if (takesRowsBack || call.isStandard) return compileValueCounts(call, own, scopeOf(inputs, context))
   if (!context.followsSql || (call.name !== 'SUM' && call.name !== 'AVG')) return own
   // A wider type has the same values, so the rows need no conversion.
   const scope = scopeOf(

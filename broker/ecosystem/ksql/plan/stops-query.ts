@@ -3,10 +3,8 @@ import { type DropHook, type RecordError, StreamsError } from '../../streams/ind
 import { KsqlError } from '../types/ksql-error.ts'
 import type { AnalyzedQuery } from './analyze-query.ts'
 import { captureOf } from './data-source.ts'
-import { type Properties, readFlag } from './plan-context.ts'
+import { type Properties, readFlag, SKIP_SETTING } from './plan-context.ts'
 
-/** With this setting, a query skips the records that it cannot use, as ksqlDB does. */
-export const SKIP_SETTING = 'loupe.skip.records'
 /** The last choice in the message of each refusal that the setting prevents. */
 export const SKIP_ADVICE = `To leave out such records, run SET '${SKIP_SETTING}' = 'true'; before the query.`
 

@@ -38,7 +38,7 @@ export function hasMisplacedKeys(metrics: RunMetrics | null): boolean {
 /** Says why a persistent query has failed, with advice in the terms of streaming SQL. */
 export function describeFailure(error: StreamsError | null | undefined): string | undefined {
   if (error?.cause instanceof KsqlError && error.cause.code === 'advised')
-    return `${error.message} To change a query or its settings, use CREATE OR REPLACE.`
+    return `${error.message} To apply a setting, repeat the query with CREATE OR REPLACE.`
   if (error?.code === 'record-failed')
     return (
       `${error.message.replace(/\.$/, '')}. The query has stopped, because its result would be wrong. ` +

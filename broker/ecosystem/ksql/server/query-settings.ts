@@ -2,10 +2,11 @@
 import type { RunOptions } from '../../streams/index.ts'
 import { PARTIAL_TABLES_SETTING } from '../engine/check-whole-tables.ts'
 import type { Properties } from '../engine/index.ts'
+import { CHANGED_COLUMN_SETTING, ROUND_SETTING } from '../formats/captured-columns.ts'
 import { suggestName } from '../language/suggest-name.ts'
 import { COUNT_CHANGES_SETTING } from '../plan/count-rows-once.ts'
+import { SKIP_SETTING } from '../plan/plan-context.ts'
 import { REPARTITION_SETTING } from '../plan/plan-source.ts'
-import { SKIP_SETTING } from '../plan/stops-query.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
 /** Each setting with its values. The first is the default. */
@@ -15,6 +16,8 @@ const CHOICES = {
   [PARTIAL_TABLES_SETTING]: ['false', 'true'],
   [SKIP_SETTING]: ['false', 'true'],
   [COUNT_CHANGES_SETTING]: ['false', 'true'],
+  [ROUND_SETTING]: ['false', 'true'],
+  [CHANGED_COLUMN_SETTING]: ['stop', 'renamed', 'replaced'],
 } as const
 
 /** How long a record waits for a partition that is being filled with history. */

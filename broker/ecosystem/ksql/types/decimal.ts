@@ -62,5 +62,9 @@ export function typeOfDecimal({ unscaled, scale }: Decimal): SqlType {
 /** @throws KsqlError unless the last `excessCount` digits are zeros. */
 export function checkScale(unscaled: bigint, excessCount: number): void {
   if (excessCount > 0 && unscaled % powerOfTen(excessCount) !== 0n)
-    throw new KsqlError('The number has more digits after the point than its type. Use CAST to round it.')
+    throw new KsqlError(
+      'The number has more digits after the point than its type. Use CAST to round it.',
+      undefined,
+      { code: 'inexact' },
+    )
 }

@@ -5,8 +5,8 @@ export interface Span {
 }
 
 /** `overflow` stops every query. `wrong-total` is the error of an aggregate function or its input, and stops the query too.
- * So does `advised`, whose message says how to continue. */
-type KsqlErrorCode = 'exists' | 'unknown-function' | 'overflow' | 'wrong-total' | 'advised'
+ * So does `advised`, whose message says how to continue. `inexact` is a decimal with too many digits after the point. */
+type KsqlErrorCode = 'exists' | 'unknown-function' | 'overflow' | 'wrong-total' | 'advised' | 'inexact'
 
 /** A mistake in a statement or in a record. The message is a sentence for the user. */
 export class KsqlError extends Error {
@@ -24,7 +24,7 @@ export class KsqlError extends Error {
 
 /** Marks an error as one that would make a total wrong. */
 export function toWrongTotal(cause: KsqlError): KsqlError {
-  return cause.code === undefined
+  return cause.code === undefined || cause.code === 'inexact'
     ? new KsqlError(cause.message, cause.span, { cause, code: 'wrong-total' })
     : cause
 }

@@ -172,7 +172,7 @@ function subscribe(
         null,
       )
     if (isLeftJoin ? value === null && oldValue === null : id === null && oldId === null)
-      return step.drop({ type: 'null-key' }, { key, value, timestampMs })
+      return step.drop({ type: 'no-match' }, { key, value, timestampMs })
     if (id === null && !isLeftJoin) return send(oldForeignKey, REQUEST.unsubscribeAndAnswer)
     const hasMoved = oldId !== null && oldId !== id
     if (hasMoved) send(oldForeignKey, REQUEST.unsubscribe)
