@@ -168,6 +168,8 @@ export interface SinkTask {
   flush?(isFinal: boolean): void | readonly RecordOrigin[] | Promise<void | readonly RecordOrigin[]>
   /** Drops the records that it keeps back. The task has lost its partitions, and their next owner reads these records again. */
   discard?(): void
+  /** Rejects to fail the task before it reads a topic that was deleted and created again. A restart repeats the check. */
+  checkRecreatedTopic?(topic: string): Promise<void>
   close?(): void | Promise<void>
 }
 

@@ -517,6 +517,10 @@ export const JAVA_DIFFERENCES = {
       matcher: null,
     },
   ),
+  sinkKeys: general(
+    'On Java, a JDBC sink writes a key only as a primary key, fails at NULL in it, and can miss names in another letter case. Use AS_VALUE, COALESCE and exact names in the query.',
+    { applies: ({ connector }) => connector.shortName === 'JdbcSinkConnector', matcher: null },
+  ),
   tableOrder: general(
     'On Java, a snapshot reads the tables in the order of table.include.list, so other rows are marked as its first and last.',
     {

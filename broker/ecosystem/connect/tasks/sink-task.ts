@@ -59,6 +59,12 @@ export async function runSinkTask(connector: SinkPlugin, context: TaskContext): 
     }),
   )
   try {
+    // Once this task has joined the group, it can mistake the new rows of another task for old ones.
+    if (task.checkRecreatedTopic)
+      await new TopicWatch(context).check(task, settings.list('topics'), {
+        fresh: true,
+        signal: plugin.signal,
+      })
     const topics =
       settings.text('topics.regex') === '' ? settings.list('topics') : settings.pattern('topics.regex')
     await consumer.subscribe(topics, {
@@ -185,7 +191,7 @@ class SinkLoop {
   /** Starts each replaced topic from its beginning, and returns those topics. */
   async #followTopics(task: SinkTask, isFresh: boolean): Promise<readonly string[]> {
     const names = [...this.#consumer.assignment(), ...this.#lastRecords.values()].map(({ topic }) => topic)
-    const { missing, replaced } = await this.#topicWatch.check(names, {
+    const { missing, replaced } = await this.#topicWatch.check(task, names, {
       fresh: isFresh,
       // A stop still commits the last records.
       ...(this.#lastRecords.size === 0 && { signal: this.#context.plugin.signal }),

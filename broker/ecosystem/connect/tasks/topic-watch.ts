@@ -1,4 +1,5 @@
 /** Notices that a topic of a sink was deleted, or created again. A consumer would continue at its old offsets. */
+import type { SinkTask } from '../plugin.ts'
 import type { TaskContext } from './task-context.ts'
 
 /** The name of the topic follows. The value is its id. */
@@ -15,6 +16,7 @@ export class TopicWatch {
 
   /** Returns the topics that are missing, and those that were replaced while this task read them. */
   async check(
+    task: SinkTask,
     names: readonly string[],
     options: { readonly fresh: boolean; readonly signal?: AbortSignal },
   ): Promise<Record<'missing' | 'replaced', string[]>> {
@@ -28,11 +30,13 @@ export class TopicWatch {
       if (error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') result.missing.push(name)
       if (error !== null || topicId === null) continue
       if (topicId !== (this.#ids.get(name) ?? topicId)) result.replaced.push(name)
-      if (topicId !== (notes.entries.get(TOPIC_NOTE_PREFIX + name) ?? topicId))
+      if (topicId !== (notes.entries.get(TOPIC_NOTE_PREFIX + name) ?? topicId)) {
+        await task.checkRecreatedTopic?.(name)
         send({
           type: 'warning',
           text: `The topic ${name} was deleted and created again. The sink reads the new topic, and lacks what it had not read of the old one.`,
         })
+      }
       this.#ids.set(name, topicId)
       notes.set(TOPIC_NOTE_PREFIX + name, topicId)
     }

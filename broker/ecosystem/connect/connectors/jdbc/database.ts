@@ -17,6 +17,8 @@ export interface Column {
   readonly isInstant?: boolean
   /** This and the following are only for the columns of a table. */
   readonly isRequired?: boolean
+  /** True if the database fills the column of a new row, as with a default or a sequence. */
+  readonly hasDefault?: boolean
   /** The database's own name, such as `interval`. */
   readonly type?: string
   /** The type as the table declares it, such as `varchar(20)`. */
@@ -27,6 +29,8 @@ export interface Column {
   readonly maxCharacters?: number | undefined
   /** True if the database can take different texts for equal, as with a collation that ignores case. */
   readonly isComparedLoosely?: boolean
+  /** Only for a text column of MySQL. */
+  readonly collation?: string
   /** True if a change of the type would lose something else, such as a domain or a default. */
   readonly isCustomized?: boolean
   /** True if MySQL leaves the column out of `SELECT *`. */

@@ -5,12 +5,20 @@ import { Struct } from '../../../../serde/model/schema.ts'
 import { UTC } from '../../../../serde/values/time-zone.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { SinkPlugin, SinkRecord } from '../../plugin.ts'
-import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
+import {
+  type Config,
+  refused,
+  type SettingDefinition,
+  type Settings,
+  splitList,
+  withoutEffect,
+} from '../../settings.ts'
 import { canShareTable, TRUNCATE_REPAIR, TRUNCATES_SETTING } from '../debezium/truncates.ts'
 import { warnOnce } from '../warn-once.ts'
 import { readTimeZone } from './jdbc-url.ts'
 import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
-import { type SinkOptions, toRowChange } from './sink-rows.ts'
+import { KEY_COLUMNS_SETTING, type SinkOptions, toRowChange, UNNAMED_KEY } from './sink-rows.ts'
+import { RECREATED_TOPICS_SETTING, StaleRows } from './stale-rows.ts'
 import { TableWriter } from './table-writer.ts'
 
 const SOURCE_PART = /\$\{source\.(\w+)\}/g
@@ -54,6 +62,8 @@ function rowSettings(keyPrefix: string): SettingDefinition[] {
     },
     { name: 'batch.size', type: 'INT', default: '3000', min: 0, doc: 'The most records in one transaction.' },
     TRUNCATES_SETTING,
+    KEY_COLUMNS_SETTING,
+    RECREATED_TOPICS_SETTING,
     {
       name: 'loupe.rounding',
       default: 'fail',
@@ -171,6 +181,7 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
     keyFields: settings.list(`${keyPrefix}.fields`),
     includesField: (name, topic) =>
       (included.length === 0 || isListed(included, name, topic)) && !isListed(excluded, name, topic),
+    includesKeyField: settings.flag(KEY_COLUMNS_SETTING.name) ? toKeyFilter(settings.config) : () => false,
     tableOf: (record) => {
       const { topic, value } = record
       const name = format.replaceAll('${topic}', () =>
@@ -202,6 +213,20 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
       ? settings.flag('quote.identifiers')
       : settings.text('quote.sql.identifiers') === 'always',
   }
+}
+
+/** The key must not bring back a field that a transform has removed from the value, renamed or masked. */
+function toKeyFilter(config: Config): (name: string) => boolean {
+  const prefixes = splitList(config['transforms']).map((alias) => `transforms.${alias}.`)
+  const hiding = prefixes.filter((prefix) => /(Replace|Mask)Field\$Value/.test(config[`${prefix}type`] ?? ''))
+  const read = (prefix: string, ...names: string[]) =>
+    names.flatMap((name) => splitList(config[prefix + name]).map((entry) => entry.split(':')[0]))
+  const removed = hiding.flatMap((prefix) => read(prefix, 'exclude', 'blacklist', 'renames', 'fields'))
+  const keptLists = hiding.map((prefix) => read(prefix, 'include', 'whitelist'))
+  return (name) =>
+    name === UNNAMED_KEY
+      ? hiding.length === 0
+      : !removed.includes(name) && keptLists.every((kept) => kept.length === 0 || kept.includes(name))
 }
 
 function readSourcePart({ value: { value } }: SinkRecord, part: string): string {
@@ -242,13 +267,22 @@ export const JDBC_SINKS: readonly SinkPlugin[] = [
         'write',
       )
       const warn = warnOnce(context)
-      const writer = new TableWriter(database, readOptions(settings, isDebezium, warn), { ...context, warn })
+      const staleRows =
+        settings.text(RECREATED_TOPICS_SETTING.name) === 'fail'
+          ? new StaleRows(database, context.notes)
+          : null
+      const writer = new TableWriter(database, readOptions(settings, isDebezium, warn), {
+        ...context,
+        warn,
+        staleRows,
+      })
       const batchSize = Math.max(1, settings.number('batch.size'))
       return {
         put: async (records) => {
           for (let start = 0; start < records.length; start += batchSize)
             await writer.write(records.slice(start, start + batchSize))
         },
+        ...(staleRows && { checkRecreatedTopic: (topic: string) => staleRows.check(topic) }),
         close: () => database.close(),
       }
     },

@@ -67,12 +67,10 @@ function readStoredKeys(database: Database, rows: readonly KeyedRow[], looseKeys
   const names = looseKeys.map(({ name }) => database.quote(name)).join(', ')
   const parameters: SqlValue[] = []
   const queries = rows.map(({ table, columns, keyCount, values }, rowIndex) => {
-    const conditions = columns
-      .slice(0, keyCount)
-      .map(
-        (key, index) =>
-          `${database.quote(key.name)} = ${database.placeholder(parameters.push(values[index] ?? null), key)}`,
-      )
+    const conditions = columns.slice(0, keyCount).map((key, index) => {
+      const value = values[index] ?? null
+      return `${database.quote(key.name)} ${value === null ? 'IS NULL' : `= ${database.placeholder(parameters.push(value), key)}`}`
+    })
     return `SELECT ${rowIndex}, ${names} FROM ${quoteTable(database, table.name)} WHERE ${conditions.join(' AND ')}`
   })
   return database.query(queries.join(' UNION ALL '), parameters)

@@ -147,6 +147,8 @@ function toTableColumn(field: FieldPacket, row: readonly MysqlValue[]): Column {
     isRequired: hasFlag(field, FLAGS.notNull),
     type: declaredType.replace(/\W.*/s, ''),
     declaredType,
+    collation,
+    hasDefault: row[5] !== null || extra !== '',
     isInvisible: extra.includes('INVISIBLE'),
     fractionDigits: column.kind.startsWith('time') ? field.decimals : undefined,
     isComparedLoosely: /^\w*(char|text)\b/.test(declaredType) && !/(nopad|0900)_bin$/.test(collation),

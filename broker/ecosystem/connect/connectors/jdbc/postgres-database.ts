@@ -107,7 +107,7 @@ export async function openPostgresDatabase(
       const { rows } = await query(
         `SELECT attname, atttypid, atttypmod, attnotnull, to_jsonb(a) ->> 'attgenerated', attidentity,
             format_type(atttypid, atttypmod), (SELECT typtype FROM pg_type WHERE oid = atttypid),
-            (SELECT to_jsonb(c) ->> 'collisdeterministic' FROM pg_collation c WHERE oid = attcollation) FROM pg_attribute a
+            (SELECT to_jsonb(c) ->> 'collisdeterministic' FROM pg_collation c WHERE oid = attcollation), atthasdef FROM pg_attribute a
           WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped ORDER BY attnum`,
         [table.map(quoteIdentifier).join('.')],
       )
@@ -122,11 +122,13 @@ export async function openPostgresDatabase(
         declaredType,
         typeClass,
         isExact,
+        hasDefault,
       ] of rows) {
         const column = await readColumn(String(name), Number(oid), Number(modifier))
         columns.push({
           ...column,
           isRequired: isRequired === 't',
+          hasDefault: hasDefault === 't' || Boolean(identity),
           declaredType: String(declaredType),
           isCustomized: typeClass !== 'b' || Boolean(generated),
           isComparedLoosely: isExact === 'false' || column.type === 'citext',

@@ -11,8 +11,21 @@ import {
   type Value,
 } from '../../../../serde/model/schema.ts'
 import { isPlaceholder } from '../../../../serde/model/unavailable-values.ts'
+import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import type { TimeZone } from '../../../../serde/values/time-zone.ts'
 import type { SinkRecord } from '../../plugin.ts'
+import type { SettingDefinition } from '../../settings.ts'
+
+/** The default keeps the behaviour of Java. A new sink that appends rows gets `true` from `completeConfig`. */
+export const KEY_COLUMNS_SETTING = {
+  name: 'loupe.key.columns',
+  type: 'BOOLEAN',
+  default: 'false',
+  doc: 'Whether the fields of the key that the value lacks are written as ordinary columns.',
+} as const satisfies SettingDefinition
+
+/** The column for a key that is a single value, unless the fields of the primary key name another. */
+export const UNNAMED_KEY = 'record_key'
 
 const COORDINATE_NAMES = ['__connect_topic', '__connect_partition', '__connect_offset']
 const COORDINATE_SCHEMAS: readonly Schema[] = [STRING_SCHEMA, { type: 'int32' }, { type: 'int64' }]
@@ -23,6 +36,8 @@ export interface SinkOptions {
   readonly keyMode: string
   readonly keyFields: readonly string[]
   readonly includesField: (name: string, topic: string) => boolean
+  /** True for a field of the key that is written as an ordinary column. */
+  readonly includesKeyField: (name: string) => boolean
   /** Null for a tombstone if the name comes from the event. */
   readonly tableOf: (record: SinkRecord) => string | null
   /** True if the name of a table comes from the event. */
@@ -49,6 +64,8 @@ export interface SinkOptions {
 /** One field with its value. */
 export interface Cell extends Field {
   readonly value: Value
+  /** Only for an ordinary column from the record's key. A key without a name is written only if the table has its column. */
+  readonly origin?: 'key' | 'unnamed-key'
 }
 
 /** What one record does to its table. */
@@ -80,7 +97,8 @@ export function toRowChange(record: SinkRecord, options: SinkOptions): RowChange
   }
   const keys = readKeys(record, row, options)
   if (action === 'delete' || row === null) return { record, action, keys, cells: [], unavailableCells: [] }
-  const allCells = toCells(row).filter(
+  const valueCells = toCells(row)
+  const allCells = [...readKeyCells(record, valueCells, options), ...valueCells].filter(
     ({ name }) => options.includesField(name, record.topic) && !keys.some((key) => key.name === name),
   )
   const unavailableCells = allCells.filter(({ schema, value }) => isPlaceholder(schema, value))
@@ -143,6 +161,27 @@ function readKeys(record: SinkRecord, row: Struct | null, { keyMode, keyFields }
     if (cell === undefined) throw new DataError(`The ${keyMode.replace('_', ' ')} has no field ${name}.`)
     return cell
   })
+}
+
+/** Streaming SQL stores a key column only in the key, and the rows of a stream can share it. */
+function readKeyCells({ key }: SinkRecord, valueCells: readonly Cell[], options: SinkOptions): Cell[] {
+  const { schema, value } = key
+  if (value === null || options.keyMode === 'record_key') return []
+  const isWanted = ({ name }: Pick<Cell, 'name'>) =>
+    options.includesKeyField(name) &&
+    !valueCells.some((cell) => cell.name.toLowerCase() === name.toLowerCase())
+  if (value instanceof Struct)
+    return toCells(value)
+      .filter(isWanted)
+      .map((cell) => ({ ...cell, origin: 'key' }))
+  const givenName = options.keyMode === 'none' ? options.keyFields[0] : undefined
+  const name = givenName ?? UNNAMED_KEY
+  if (!isWanted({ name })) return []
+  const data =
+    schema === null
+      ? { schema: STRING_SCHEMA, value: typeof value === 'string' ? value : writeReadableJson(null, value) }
+      : { schema, value }
+  return [{ name, ...data, origin: givenName === undefined ? 'unnamed-key' : 'key' }]
 }
 
 function toCells({ schema, values }: Struct): Cell[] {

@@ -68,7 +68,13 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
     comparableTime: (time) =>
       `strftime('%Y-%m-%d %H:%M:%f', iif(typeof(${time}) = 'integer', datetime(${time} / 1000.0, 'unixepoch', 'subsec'), ${time}))`,
     run: async (sql, parameters = []) =>
-      Number(attempt(() => connection.prepare(sql).run(...parameters)).changes),
+      attempt(() => {
+        const statement = connection.prepare(sql)
+        // After a query, `changes` is still that of the last write.
+        return statement.columns().length > 0
+          ? statement.all(...parameters).length
+          : Number(statement.run(...parameters).changes)
+      }),
     query: async (sql, parameters) => {
       const statement = attempt(() => connection.prepare(sql))
       statement.setReadBigInts(true)
@@ -105,10 +111,11 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
       ).map(({ name }) => [String(name)]),
     describeTable: async (table) =>
       selectAll('SELECT * FROM pragma_table_xinfo(?) WHERE hidden <> 1', table.join('.')).map(
-        ({ name, type, notnull, pk, hidden }) => ({
+        ({ name, type, notnull, pk, hidden, dflt_value: defaultValue }) => ({
           ...toColumn(String(name), String(type)),
           declaredType: String(type),
           isComparedLoosely: /CHAR|CLOB|TEXT/i.test(String(type)), // no pragma shows the collation
+          hasDefault: defaultValue !== null || hidden !== 0 || pk === 1,
           generation: hidden === 0 ? undefined : 'computed',
           isRequired: notnull === 1 || (pk === 1 && /^INTEGER$/i.test(String(type))),
         }),

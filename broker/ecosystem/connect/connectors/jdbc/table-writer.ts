@@ -8,10 +8,19 @@ import { describeCause, RetriableError } from '../../errors.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'
 import { TRUNCATE_REPAIR, TRUNCATES_SETTING } from '../debezium/truncates.ts'
 import { findLoss, isOutOfRange, roundForColumn, toWidening } from './column-fit.ts'
-import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
+import { type Column, type Database, quoteTable, type SqlValue } from './database.ts'
 import { checkMergedKeys, formatKey, type KeyedRow } from './merged-keys.ts'
-import { type Cell, type RowChange, type SinkOptions, toRowChange } from './sink-rows.ts'
+import { type Cell, KEY_COLUMNS_SETTING, type RowChange, type SinkOptions, toRowChange } from './sink-rows.ts'
+import {
+  allowNullKeys,
+  describeNullKey,
+  findTable,
+  listNullKeys,
+  type Table,
+  toCreateTable,
+} from './sink-tables.ts'
 import { toColumn, toSqlValue } from './sql-values.ts'
+import type { StaleRows } from './stale-rows.ts'
 import { checkUniqueKeys, explainUpsertError, toMysqlUpsert } from './upsert-keys.ts'
 
 /** SQLite allows 32,766 parameters in a statement, the others twice as many. */
@@ -23,11 +32,6 @@ const MAX_CACHED_TABLES = 1_000
 /** Debezium writes a tombstone right after its delete event. A forgotten key only causes a warning. */
 const MAX_DELETED_KEYS = 10_000
 
-interface Table {
-  readonly name: TableName
-  readonly columns: readonly Column[]
-}
-
 /** A change with the columns and values for its statement. The keys come first. */
 interface Row extends KeyedRow {
   readonly record: SinkRecord
@@ -35,6 +39,8 @@ interface Row extends KeyedRow {
   /** The columns for which the record has only a placeholder. */
   readonly unavailableColumns: readonly Column[]
   readonly misfits: readonly Misfit[]
+  /** True if NULL is a part of the record's key, as in a NULL group. In a key from the value, it is a missing id. */
+  readonly hasNullKey: boolean
 }
 
 /** A value that is too large for its column, or of which the column would lose a part. */
@@ -44,18 +50,20 @@ interface Misfit {
   readonly loss: string | null
 }
 
+type WriterContext = SinkContext & { readonly staleRows: StaleRows | null }
+
 /** One connection of a sink task. */
 export class TableWriter {
   readonly #database: Database
   readonly #options: SinkOptions
-  readonly #context: SinkContext
+  readonly #context: WriterContext
   readonly #tables = new BoundedCache<string, Table>(MAX_CACHED_TABLES)
   /** The key columns of the last upsert into each table. */
   readonly #checkedKeys = new WeakMap<Table, string>()
   /** The keys whose last record was a delete event. */
   readonly #deletedKeys = new BoundedCache<string, true>(MAX_DELETED_KEYS)
 
-  constructor(database: Database, options: SinkOptions, context: SinkContext) {
+  constructor(database: Database, options: SinkOptions, context: WriterContext) {
     this.#database = database
     this.#options = options
     this.#context = context
@@ -72,13 +80,15 @@ export class TableWriter {
         if (change === null || name === null) continue
         const cachedTable = this.#tables.get(name)
         const cachedRow = cachedTable && this.#toRow(change, cachedTable)
-        const isReady = cachedRow?.misfits.every((misfit) => this.#isAccepted(misfit))
+        const isReady =
+          cachedRow?.misfits.every((misfit) => this.#isAccepted(misfit)) && !needsNullableKey(cachedRow)
         const row = isReady ? cachedRow : await this.#prepare(change, name)
         if (!row) continue
         this.#reportLosses(row)
         this.#reportJavaDifferences(change)
         if (row.verb === 'truncate') await this.#checkTruncate(row)
         if (row.verb === 'upsert') await this.#checkKey(row)
+        this.#context.staleRows?.noteTable(record.origin.topic, row.table.name)
         rows.push(row)
       } catch (error) {
         if (!(error instanceof DataError)) throw error
@@ -181,9 +191,9 @@ export class TableWriter {
         await this.#database.run('ROLLBACK TO SAVEPOINT one_row')
         // PostgreSQL does not name the column.
         const column = row.misfits.find(({ loss }) => loss === null)?.column
-        const text =
-          column &&
-          `A value is too large for the column ${column.name} of ${row.table.name.join('.')}. ${describeCause(error)}`
+        const text = column
+          ? `A value is too large for the column ${column.name} of ${row.table.name.join('.')}. ${describeCause(error)}`
+          : listNullKeys(row).some(({ isRequired }) => isRequired) && describeNullKey(row)
         this.#context.reject(row.record, text ? new DataError(text, { cause: error }) : error)
       }
       await this.#database.run('RELEASE SAVEPOINT one_row')
@@ -205,22 +215,30 @@ export class TableWriter {
     return this.#options.keepsLetterCase || this.#database.dialect !== 'postgres' ? name : name.toLowerCase()
   }
 
-  #findColumn({ columns }: Table, cell: Cell): Column | undefined {
+  /** Letter case matters only if two fields of the record differ in nothing else, and only in PostgreSQL. */
+  #findColumn({ columns }: Table, cell: Cell, { keys, cells }: RowChange): Column | undefined {
     const name = this.#toName(cell.name)
     const exact = columns.find((column) => column.name === name)
-    if (exact !== undefined || this.#database.dialect === 'postgres') return exact
-    return columns.find((column) => column.name.toLowerCase() === name.toLowerCase())
+    if (exact !== undefined) return exact
+    const lowerName = name.toLowerCase()
+    const similar = columns.find((column) => column.name.toLowerCase() === lowerName)
+    const takesColumn = (other: Cell) => other.name === similar?.name && other.name !== cell.name
+    const isTaken =
+      this.#database.dialect === 'postgres' && (keys.some(takesColumn) || cells.some(takesColumn))
+    return isTaken ? undefined : similar
   }
 
   /** Returns null if the table lacks a column. */
-  #toRow({ record, action, keys, cells, unavailableCells }: RowChange, table: Table): Row | null {
-    const { mode, zone } = this.#options
+  #toRow(change: RowChange, table: Table): Row | null {
+    const { record, action, keys, cells, unavailableCells } = change
+    const { mode, zone, keyMode } = this.#options
     const target = { dialect: this.#database.dialect, zone }
     const columns: Column[] = []
     const values: SqlValue[] = []
     const misfits: Misfit[] = []
     for (const cell of [...keys, ...cells]) {
-      const column = this.#findColumn(table, cell)
+      const column = this.#findColumn(table, cell, change)
+      if (column === undefined && cell.origin === 'unnamed-key') continue
       if (column === undefined) return null
       if (column.generation === 'computed' && !keys.includes(cell)) continue
       columns.push(column)
@@ -231,7 +249,7 @@ export class TableWriter {
       values.push(value)
     }
     const unavailableColumns = unavailableCells.map(
-      (cell) => this.#findColumn(table, cell) ?? toColumn(cell.name, cell.schema),
+      (cell) => this.#findColumn(table, cell, change) ?? toColumn(cell.name, cell.schema),
     )
     return {
       record,
@@ -240,6 +258,7 @@ export class TableWriter {
       columns,
       unavailableColumns,
       misfits,
+      hasNullKey: keyMode === 'record_key' && keys.some(({ value }) => value === null),
       keyCount: keys.length,
       values,
     }
@@ -250,11 +269,15 @@ export class TableWriter {
     const database = this.#database
     const { createsTables, addsColumns } = this.#options
     const text = this.#toName(tableName)
-    const name = database.dialect === 'sqlite' ? [text] : text.split('.')
+    let table = await findTable(
+      database,
+      database.dialect === 'sqlite' ? [text] : text.split('.'),
+      this.#options,
+    )
+    const { name } = table
     const describe = async () => ({ name, columns: await database.describeTable(name) })
     const define = (cell: Cell, isKey = false) =>
       `${database.quote(this.#toName(cell.name))} ${database.typeName(toColumn(cell.name, cell.schema), isKey)}`
-    let table = await describe()
     if (table.columns.length === 0) {
       if (!createsTables)
         throw new ConnectError(
@@ -263,18 +286,27 @@ export class TableWriter {
       if (change.action !== 'write') return null
       const keyNames = change.keys.map((key) => database.quote(this.#toName(key.name)))
       const parts = [
-        ...change.keys.map((key) => `${define(key, true)} NOT NULL`),
+        // SQLite cannot change a key later. It allows NULL in a primary key, unless its type is named INTEGER.
+        ...change.keys.map((key) =>
+          database.dialect === 'sqlite' && key.schema.optional && this.#options.keyMode === 'record_key'
+            ? define(key, true).replace(/INTEGER$/, 'BIGINT')
+            : `${define(key, true)} NOT NULL`,
+        ),
         ...change.cells.map((cell) => define(cell)),
         ...(keyNames.length === 0 ? [] : [`PRIMARY KEY (${keyNames.join(', ')})`]),
       ]
-      await this.#alter(`CREATE TABLE ${quoteTable(database, name)} (${parts.join(', ')})`, table)
+      await this.#alter(toCreateTable(database, name, parts), table)
       table = await describe()
     }
     for (const cell of [...change.keys, ...change.cells]) {
-      if (this.#findColumn(table, cell) !== undefined) continue
+      if (this.#findColumn(table, cell, change) !== undefined || cell.origin === 'unnamed-key') continue
+      const choice =
+        cell.origin === 'key'
+          ? ` To leave out the key of the record, set ${KEY_COLUMNS_SETTING.name}=false.`
+          : ''
       if (!addsColumns)
         throw new DataError(
-          `The table ${text} has no column ${cell.name}. Add it, or set ${this.#evolutionSetting('auto.evolve')}.`,
+          `The table ${name.join('.')} has no column ${cell.name}. Add it, or set ${this.#evolutionSetting('auto.evolve')}.${choice}`,
         )
       const definition = define(cell, change.keys.includes(cell))
       await this.#alter(`ALTER TABLE ${quoteTable(database, name)} ADD COLUMN ${definition}`, table)
@@ -293,10 +325,30 @@ export class TableWriter {
       this.#context.log(`Widened the column ${column.name} of ${text}, which was a ${column.declaredType}.`)
       table = await describe()
     }
+    const draft = this.#toRow(change, table)
+    if (draft !== null) this.#checkUnnamedKey(change, draft)
+    if (draft !== null && needsNullableKey(draft)) {
+      await allowNullKeys(database, draft)
+      this.#context.log(
+        `Replaced the primary key of ${text} with a unique index, because a key contains NULL.`,
+      )
+      table = await describe()
+    }
     this.#tables.set(tableName, table)
     const row = this.#toRow(change, table)
     if (row === null) throw new ConnectError(`The table ${text} has changed while its columns were added.`)
     return row
+  }
+
+  /** A table need not store the key. But a column that would stay empty can be meant for it. @throws DataError. */
+  #checkUnnamedKey(change: RowChange, { table, columns }: Row): void {
+    const key = change.cells.find(({ origin }) => origin === 'unnamed-key')
+    if (key === undefined || this.#findColumn(table, key, change) !== undefined) return
+    const empty = table.columns.find((column) => !column.hasDefault && !columns.includes(column))
+    if (empty === undefined || this.#options.keyMode !== 'none') return
+    throw new DataError(
+      `The key of the record has no name, and no field fills the column ${empty.name} of ${table.name.join('.')}. To store the key there, set ${this.#options.readsEnvelopes ? 'primary.key' : 'pk'}.fields=${empty.name}. To leave out the key, set ${KEY_COLUMNS_SETTING.name}=false.`,
+    )
   }
 
   /** Another task can make the same change first, so an error counts only if the table has not grown. */
@@ -319,9 +371,11 @@ export class TableWriter {
         .run(...toStatement(this.#database, statement, rows))
         .catch((error: unknown) => Promise.reject(explainUpsertError(error, statement)))
     await checkMergedKeys(this.#database, rows, { areWritten: false })
+    // An upsert without a value would break a NOT NULL, even if the row exists. A unique index finds no key with NULL, and
+    // no other task can insert that key in between, because a key has one partition.
+    const updatesFirst = verb === 'upsert' && (unavailableColumns.length > 0 || first.hasNullKey)
+    if (updatesFirst && (await run({ ...first, verb: 'update' })) > 0) return
     if (unavailableColumns.length > 0 && verb !== 'update') {
-      // An upsert without the value would break a NOT NULL, even if the row exists.
-      if (verb === 'upsert' && (await run({ ...first, verb: 'update' })) > 0) return
       // This must not fail the task: after a restart, an update can repeat for a row that a later record has deleted.
       const isSkipped = verb === 'upsert' && unavailableColumns.some(({ isRequired }) => isRequired)
       const names = unavailableColumns.map(({ name }) => name).join(', ')
@@ -338,6 +392,14 @@ export class TableWriter {
         `A record for ${table.name.join('.')} was not applied, because the table has no row with its key. With insert.mode=upsert, the sink adds such rows.`,
       )
   }
+}
+
+function needsNullableKey(row: Row | null | undefined): boolean {
+  return (
+    row?.hasNullKey === true &&
+    (row.verb === 'upsert' || row.verb === 'insert') &&
+    listNullKeys(row).some(({ isRequired }) => isRequired)
+  )
 }
 
 /** Returns the SQL and the parameters for rows that have the same table and columns. */
@@ -358,7 +420,10 @@ function toStatement(
   const bind = ({ column, index }: Slots[number], row: Row['values']) =>
     database.placeholder(parameters.push(row[index] ?? null), column)
   const assign = (list: Slots, row: Row['values']) => list.map((slot) => `${slot.name} = ${bind(slot, row)}`)
-  const match = () => rows.map((row) => `(${assign(keys, row.values).join(' AND ')})`).join(' OR ')
+  const compare = (slot: Slots[number], row: Row) =>
+    row.hasNullKey && row.values[slot.index] === null ? `${slot.name} IS NULL` : assign([slot], row.values)
+  const match = () =>
+    rows.map((row) => `(${keys.flatMap((slot) => compare(slot, row)).join(' AND ')})`).join(' OR ')
   const listNames = (list: Slots) => list.map(({ name }) => name).join(', ')
   if (verb === 'truncate') return [`DELETE FROM ${table}`, []] // TRUNCATE would end MySQL's transaction
   if (verb === 'delete') return [`DELETE FROM ${table} WHERE ${match()}`, parameters]
@@ -402,6 +467,8 @@ function* groupRows(rows: readonly Row[]): Generator<Row[]> {
       first.table === row.table &&
       first.keyCount === row.keyCount &&
       row.verb !== 'update' &&
+      !first.hasNullKey &&
+      !row.hasNullKey &&
       first.unavailableColumns.length + row.unavailableColumns.length === 0 &&
       first.columns.length === row.columns.length &&
       first.columns.every((column, index) => column === row.columns[index]) &&
