@@ -24,8 +24,14 @@ const FILTERS = [
   `status NOT IN ('new', 'lost') AND placed >= '1970-01-01'`,
 ]
 
-/** `topicPrefix` is the start of the captured topics, up to the name of the table. */
-export function generateQueries(seed: number, { shop, topicPrefix }: { shop: Shop; topicPrefix: string }) {
+/**
+ * `topicPrefix` is the start of the captured topics, up to the name of the table. Java's sinks need COALESCE for a NULL
+ * group, and AS_VALUE for the key of a stream.
+ */
+export function generateQueries(
+  seed: number,
+  { shop, topicPrefix, isOnJava }: { shop: Shop; topicPrefix: string; isOnJava: boolean },
+) {
   const random = new SeededRandom(seed)
   const declare = (source: string, table: string, more = '') =>
     `CREATE ${source} WITH (KAFKA_TOPIC = '${topicPrefix}${table}'${more});`
@@ -57,14 +63,17 @@ export function generateQueries(seed: number, { shop, topicPrefix }: { shop: Sho
     }),
     toQuery(
       'BY_STATUS',
-      group({ label: `COALESCE(status, 'none')` }, 'FROM orders', ['SUM(quantity) AS pieces', average]),
+      group({ label: isOnJava ? `COALESCE(status, 'none')` : 'status' }, 'FROM orders', [
+        'SUM(quantity) AS pieces',
+        average,
+      ]),
     ),
     toQuery('BY_DAY', group({ placed_on: 'CAST(placed AS DATE)' }, 'FROM orders')),
     toQuery(
       'BY_CUSTOMER',
       group(
         { customer: 'customer_id', paid_on: 'CAST(paid AS DATE)' },
-        'FROM orders WHERE customer_id IS NOT NULL AND paid IS NOT NULL',
+        isOnJava ? 'FROM orders WHERE customer_id IS NOT NULL AND paid IS NOT NULL' : 'FROM orders',
       ),
     ),
     toQuery(
@@ -86,7 +95,9 @@ export function generateQueries(seed: number, { shop, topicPrefix }: { shop: Sho
       ...soldItems,
       statement: soldItems.statement
         .replace('CREATE TABLE', 'CREATE STREAM')
-        .replace('s.product_id AS product', 's.product_id, AS_VALUE(s.product_id) AS product'),
+        .replace('s.product_id AS product', (item) =>
+          isOnJava ? 's.product_id, AS_VALUE(s.product_id) AS product' : item,
+        ),
       isStream: true,
     },
     {

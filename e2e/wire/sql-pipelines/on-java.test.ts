@@ -76,6 +76,7 @@ describe('exported pipelines on Java', {
         })
       const restart = (name: string) => call(`POST /connectors/${name}/tasks/0/restart`)
       const worker = {
+        isJava: true,
         url: () => java.url,
         create: async (name: string, config: Config) =>
           call(`PUT /connectors/${name}/config`, await exporter.export({ ...config, name })),

@@ -24,6 +24,7 @@ export interface Pipeline extends Omit<ShopOptions, 'isPostgres'> {
 
 /** The Connect cluster that runs the capture and the sinks. */
 export interface Worker {
+  readonly isJava?: boolean
   url(): string
   create(name: string, config: Config): Promise<unknown>
   restart(name: string): Promise<unknown>
@@ -49,7 +50,11 @@ export async function runPipeline(pipeline: Pipeline, { server, cluster, worker 
   const space = `shop${seed}`
   const isPostgres = server.jdbcUrl(space).startsWith('jdbc:postgresql')
   const shop = generateShop(seed, { ...pipeline, isPostgres })
-  const { declarations, queries } = generateQueries(seed, { shop, topicPrefix: `db.${space}.` })
+  const { declarations, queries } = generateQueries(seed, {
+    shop,
+    topicPrefix: `db.${space}.`,
+    isOnJava: worker.isJava === true,
+  })
   const sinks = describeSinks(pipeline, { url: server.jdbcUrl(`${space}_copy`), queries })
   const run = (statements: readonly string[]) =>
     server.run(space, [...(isPostgres ? [] : [`SET time_zone = '+00:00'`]), ...statements])

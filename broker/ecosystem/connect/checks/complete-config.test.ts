@@ -28,7 +28,9 @@ const SINK = {
   topics: 'shop.public.orders',
 }
 const UNWRAP = { transforms: 'u', 'transforms.u.type': 'io.debezium.transforms.ExtractNewRecordState' }
-const BY_KEY = { 'insert.mode': 'upsert', 'pk.mode': 'record_key', 'delete.enabled': 'true' }
+const GUARD = { 'loupe.recreated.topics': 'fail' }
+const APPENDS = { ...GUARD, 'loupe.key.columns': 'true' }
+const BY_KEY = { ...GUARD, 'insert.mode': 'upsert', 'pk.mode': 'record_key', 'delete.enabled': 'true' }
 const MODE = { 'publication.autocreate.mode': 'filtered' }
 const OWN = { ...MODE, 'publication.name': 'debezium_tables' }
 
@@ -85,6 +87,7 @@ describe('a sink', () => {
     )
     expect(add({ ...SINK, topics: 'totals' }, { compactedTopics: ['totals'] })).toEqual(BY_KEY)
     expect(add({ ...SINK, 'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector' })).toEqual({
+      ...GUARD,
       'insert.mode': 'upsert',
       'primary.key.mode': 'record_key',
       'delete.enabled': 'true',
@@ -111,18 +114,55 @@ describe('a sink', () => {
   })
 
   it('appends other records, including the events of an outbox', () => {
-    expect(add({ ...SINK, topics: 'shopping' }, beside(CAPTURE))).toEqual({})
+    expect(add({ ...SINK, topics: 'shopping' }, beside(CAPTURE))).toEqual(APPENDS)
+    expect(add({ ...SINK, topics: 'shopping' }, JAVA)).toEqual({})
     const outbox = { ...CAPTURE, 'transforms.o.type': 'io.debezium.transforms.outbox.EventRouter' }
-    expect(add({ ...SINK, topics: 'events' }, beside(outbox, ['events']))).toEqual({})
+    expect(add({ ...SINK, topics: 'events' }, beside(outbox, ['events']))).toEqual(APPENDS)
   })
 
   it.each([
-    [{ 'insert.mode': 'INSERT' }, {}],
-    [{ 'pk.mode': 'kafka' }, {}],
+    [{ 'insert.mode': 'INSERT' }, APPENDS],
+    [{ 'pk.mode': 'kafka' }, APPENDS],
     [{ 'pk.mode': 'record_value' }, { 'insert.mode': 'upsert' }],
     [{ 'delete.enabled': 'false' }, { 'insert.mode': 'upsert', 'pk.mode': 'record_key' }],
   ])('adds only what fits %o', (given, added) => {
-    expect(add({ ...SINK, ...given }, beside(CAPTURE))).toEqual(added)
+    expect(add({ ...SINK, ...given }, beside(CAPTURE))).toEqual({ ...GUARD, ...added })
+  })
+})
+
+describe('a slot', () => {
+  const second = { ...FILTERED, name: 'My-second' }
+  const own = { ...MODE, 'slot.name': 'debezium_my_second', 'publication.name': 'debezium_my_second_tables' }
+
+  it('is added with its publication if another capture or database has the default slot', () => {
+    expect(add(second, beside(CAPTURE))).toEqual(own)
+    expect(add(second, { database: { hasSlot: false, publications: [], needsOwnSlot: true } })).toEqual(own)
+    expect(add(second, beside({ ...CAPTURE, 'database.port': '5433' }))).toEqual(OWN)
+    expect(add({ ...second, 'slot.name': 'debezium' }, beside(CAPTURE))).toEqual(OWN)
+  })
+
+  it('stays that of an existing connector', () => {
+    expect(add(second, beside({ ...second, ...own }))).toEqual(own)
+    const connectors = [CAPTURE, { ...second, ...OWN }].map((config) => ({ config, topics: [] }))
+    expect(add(second, { connectors })).toEqual(OWN)
+  })
+})
+
+describe('a decimal in JSON without a schema', () => {
+  const plain = { ...CAPTURE, 'value.converter': 'JsonConverter', 'value.converter.schemas.enable': 'false' }
+  const NUMERIC = { 'value.converter.decimal.format': 'NUMERIC' }
+
+  it.each([
+    [{}, { 'decimal.handling.mode': 'string' }],
+    [{ 'connector.class': 'MySqlConnector' }, NUMERIC],
+    [{ 'connector.class': 'io.confluent.connect.jdbc.JdbcSourceConnector' }, NUMERIC],
+    [{ 'decimal.handling.mode': 'precise' }, NUMERIC],
+    [{ 'decimal.handling.mode': 'double' }, {}],
+    [{ 'value.converter.decimal.format': 'BASE64' }, {}],
+    [{ 'value.converter.schemas.enable': 'true' }, {}],
+  ])('with %o gets %o', (given, added) => {
+    const settings = Object.entries(add({ ...plain, ...given })).filter(([name]) => name.includes('decimal'))
+    expect(Object.fromEntries(settings)).toEqual(added)
   })
 })
 
@@ -196,7 +236,9 @@ describe('a publication', () => {
     expect(add(named)).toEqual(MODE)
     expect(add(named, { database })).toEqual({})
     expect(add(named, JAVA)).toEqual({})
-    expect(add(named, { database, ...beside({ ...named, ...MODE, name: 'other' }) })).toEqual(MODE)
+    expect(
+      add(named, { database, ...beside({ ...named, ...MODE, name: 'other', 'slot.name': 'other' }) }),
+    ).toEqual(MODE)
   })
 })
 

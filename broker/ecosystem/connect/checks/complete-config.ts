@@ -4,6 +4,9 @@
  */
 import { createHash } from 'node:crypto'
 import { canShareTable, routesTopics, TRUNCATES_SETTING } from '../connectors/debezium/truncates.ts'
+import { KEY_COLUMNS_SETTING } from '../connectors/jdbc/sink-rows.ts'
+import { RECREATED_TOPICS_SETTING } from '../connectors/jdbc/stale-rows.ts'
+import { findConflict } from '../runtime/find-conflict.ts'
 import { type Config, splitList } from '../settings.ts'
 import { toView } from './check-config.ts'
 import type { ConfigView } from './config-view.ts'
@@ -17,7 +20,10 @@ export interface Addition {
 
 /** What a PostgreSQL database has before a capture is created. */
 export interface PublicationFacts {
+  /** This and the publications concern the slot that the capture gets. */
   readonly hasSlot: boolean
+  /** True if the default slot belongs to another database, or if the slot of `toOwnSlot` exists. */
+  readonly needsOwnSlot?: boolean
   /** Those of `listPublicationNames` that exist. */
   readonly publications: readonly string[]
 }
@@ -40,6 +46,9 @@ export interface CompletionFacts extends TopicKinds {
 
 const REPLACE_NULL = 'replace.null.with.default'
 const DELETE_MODE = 'delete.tombstone.handling.mode'
+const SLOT = 'slot.name'
+const DECIMAL_MODE = 'decimal.handling.mode'
+const JSON_CONVERTER = /(^|\.)Json(Converter)?$/
 const PUBLICATION = 'publication.name'
 const PUBLICATION_MODE = 'publication.autocreate.mode'
 const DEFAULT_PUBLICATION = 'dbz_publication'
@@ -56,17 +65,37 @@ const TABLE_FILTER = /^(table|schema)\.((in|ex)clude\.list|(white|black)list)$/
  * added, so that applying the same file again changes nothing.
  */
 export function completeConfig(config: Config, facts: CompletionFacts): Addition[] {
-  const view = toView(config, facts.workerConverters ?? {})
   const current = facts.connectors.find((each) => each.config['name'] === config['name'])?.config
+  const slot = chooseSlot(config, facts)
+  const view = toView({ ...config, ...slot }, facts.workerConverters ?? {})
   const isWanted = ([name, value]: [string, string]) =>
     !Object.hasOwn(config, name) && (current === undefined || current[name] === value)
   const byKey = current !== undefined || readsChanges(view, facts) ? writeByKey(view) : {}
   const truncates = planTruncates(view, facts, Object.keys(byKey).length > 0)
+  const isOwnJdbcSink = view.connector.shortName === 'JdbcSinkConnector' && runsInLoupe(view, facts)
+  const { 'pk.mode': keyMode = 'none', 'primary.key.mode': mode = keyMode } = { ...byKey, ...view.config }
+  const losesKey = current !== undefined || /^(none|kafka)$/i.test(mode)
   const additions: Addition[] = [
     { settings: keepNulls(view, facts, config), reason: 'NULL stays NULL, even in a column with a default.' },
     {
       settings: byKey,
       reason: 'The records are changes of rows, so the sink updates and deletes by key.',
+    },
+    {
+      settings: isOwnJdbcSink && losesKey ? { [KEY_COLUMNS_SETTING.name]: 'true' } : {},
+      reason: 'The table also gets the columns that are only in the key of a record.',
+    },
+    {
+      settings: isOwnJdbcSink ? { [RECREATED_TOPICS_SETTING.name]: 'fail' } : {},
+      reason: 'If a topic is deleted and created again, the task fails instead of keeping outdated rows.',
+    },
+    {
+      settings: keepDecimals(view, facts, config),
+      reason: 'Decimals are exact and readable without a schema.',
+    },
+    {
+      settings: slot,
+      reason: 'The capture gets its own replication slot, because captures cannot share one.',
     },
     { settings: truncates.settings, reason: 'A truncate of a captured table also empties its copy.' },
     {
@@ -125,6 +154,44 @@ export function listPublicationNames(config: Config): string[] {
   return name === undefined ? [toOwnPublication(view.config), DEFAULT_PUBLICATION] : [name]
 }
 
+/** Returns the slot that a PostgreSQL capture gets instead of the default. Empty if the config names its slot. */
+export function toOwnSlot(config: Config): Config {
+  if (listPublicationNames(config).length === 0 || Object.hasOwn(config, SLOT)) return {}
+  return { [SLOT]: shorten(`debezium_${(config['name'] ?? '').toLowerCase().replaceAll(/\W/g, '_')}`) }
+}
+
+/** Returns the result of `toOwnSlot` if the capture needs it or already has it. */
+export function chooseSlot(
+  config: Config,
+  { connectors, database }: Pick<CompletionFacts, 'connectors' | 'database'>,
+): Config {
+  const own = toOwnSlot(config)
+  const configs = connectors.map((each) => each.config)
+  const current = configs.find(({ name }) => name === config['name'])
+  if (current !== undefined) return current[SLOT] === own[SLOT] ? own : {}
+  return database?.needsOwnSlot || findConflict(config, configs)?.setting === SLOT ? own : {}
+}
+
+/** Without a schema, nothing tells a reader that Base64 is a decimal, or what its scale is. */
+function keepDecimals(view: ConfigView, { workerConverters }: CompletionFacts, rawConfig: Config): Config {
+  const { shortName } = view.connector
+  if (!CAPTURE.test(shortName) && shortName !== 'JdbcSourceConnector') return {}
+  const settings = ['key.converter', 'value.converter'].map((setting): Config => {
+    const named =
+      workerConverters === null || Object.hasOwn(rawConfig, setting) ? {} : nameConverter(view, setting)
+    const all = { ...named, ...view.config }
+    const isSchemaless =
+      JSON_CONVERTER.test(all[setting] ?? '') && all[`${setting}.schemas.enable`]?.toLowerCase() === 'false'
+    if (!isSchemaless || all[`${setting}.decimal.format`] !== undefined) return {}
+    // A numeric without a scale is a struct with bytes, which decimal.format does not change.
+    if (shortName === 'PostgresConnector' && setting === 'value.converter' && !all[DECIMAL_MODE])
+      return { [DECIMAL_MODE]: 'string' }
+    return { ...named, [`${setting}.decimal.format`]: 'NUMERIC' }
+  })
+  if (/^(string|double)$/i.test(view.config[DECIMAL_MODE] ?? '')) return {}
+  return settings.find((each) => DECIMAL_MODE in each) ?? Object.fromEntries(settings.flatMap(Object.entries))
+}
+
 function keepNulls(view: ConfigView, facts: CompletionFacts, rawConfig: Config): Config {
   const { workerConverters } = facts
   // Java reads the settings of a converter only if the connector names the converter.
@@ -138,7 +205,7 @@ function keepNulls(view: ConfigView, facts: CompletionFacts, rawConfig: Config):
       (runsInLoupe(view, facts) || !IGNORES_NULL_SETTING_ON_JAVA.test(shortName)),
   )
   return {
-    ...(/(^|\.)Json(Converter)?$/.test(converter) && {
+    ...(JSON_CONVERTER.test(converter) && {
       ...named,
       [`value.converter.${REPLACE_NULL}`]: 'false',
     }),
@@ -281,9 +348,13 @@ function keepPublication({ config, connector }: ConfigView, current: Config): Co
 
 /** Debezium replaces the tables of a filtered publication, so captures must not share one. Each capture has its own slot. */
 function toOwnPublication(config: Config): string {
-  const slot = config['slot.name']?.trim() || 'debezium'
-  const name = `${slot}_tables`
+  return shorten(config[SLOT]?.trim() || 'debezium', '_tables')
+}
+
+/** Names that are cut to PostgreSQL's limit stay different. */
+function shorten(start: string, ending = ''): string {
+  const name = start + ending
   if (name.length <= MAX_IDENTIFIER_LENGTH) return name
-  const suffix = `_${createHash('sha256').update(slot).digest('hex').slice(0, 8)}`
+  const suffix = `_${createHash('sha256').update(start).digest('hex').slice(0, 8)}`
   return name.slice(0, MAX_IDENTIFIER_LENGTH - suffix.length) + suffix
 }

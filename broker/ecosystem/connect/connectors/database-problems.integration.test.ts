@@ -6,6 +6,7 @@ import type { Config } from '../settings.ts'
 import { type ConnectFixture, openConnectFixture, SOON } from '../testing/connect-fixture.ts'
 import { readUntilSilence } from '../testing/read-until-silence.ts'
 import { testMergedKeys, testUniqueKeys } from '../testing/sink-key-cases.ts'
+import { testQueryResults } from '../testing/sink-result-cases.ts'
 import { WORKLOAD_SERVERS, type WorkloadServer } from '../testing/workloads/workload-servers.ts'
 
 const PLAIN_JSON = {
@@ -89,6 +90,7 @@ for (const { name, skipReason, start } of WORKLOAD_SERVERS)
     const scene = { current: () => ({ connect, server, space }), prepare, run, expectFailure, expectWarnings }
     testUniqueKeys(name, scene)
     testMergedKeys(name, scene)
+    testQueryResults(scene)
     testPolledTables(name)
     if (name === 'PostgreSQL') testPostgres()
     else testBinaryLog()

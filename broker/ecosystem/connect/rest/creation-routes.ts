@@ -6,10 +6,13 @@ import type { HttpRoute } from '../../../http/http-routes.ts'
 import { getJsonProperty, type JsonNode } from '../../../serde/json-text/json-node.ts'
 import { listWorkerConverters } from '../checks/check-config.ts'
 import {
+  type CompletionFacts,
+  chooseSlot,
   completeConfig,
   listPublicationNames,
   type PlannedObjects,
   type PublicationFacts,
+  toOwnSlot,
   withPlanned,
 } from '../checks/complete-config.ts'
 import { hasGroupOffsets, readTopicKinds } from '../runtime/sink-facts.ts'
@@ -35,16 +38,16 @@ export function creationRoutes(worker: ConnectWorker): HttpRoute[] {
           config: { ...topics.configOf(name), name },
           topics: topics.activeTopicsOf(name).map(([topic]) => topic),
         }))
-        const facts = {
+        const known = {
           workerConverters: listWorkerConverters(options.properties),
           connectors,
           ...(await readTopicKinds(client, config)),
-          database: checksDatabase ? await readPublicationFacts(worker, request, config) : null,
+          database: null,
         }
-        const planned = readPlanned(getJsonProperty(body, 'planned'))
-        return jsonReply({
-          additions: completeConfig(config, withPlanned(facts, config['name'] ?? '', planned)),
-        })
+        const facts = withPlanned(known, config['name'] ?? '', readPlanned(getJsonProperty(body, 'planned')))
+        const probe = (slot: Config) => readPublicationFacts(worker, request, { ...config, ...slot })
+        const database = checksDatabase ? await readSlotFacts(config, facts, probe) : null
+        return jsonReply({ additions: completeConfig(config, { ...facts, database }) })
       },
     },
     {
@@ -77,13 +80,29 @@ function readPlanned(node: JsonNode | undefined): PlannedObjects {
   }
 }
 
+/** A capture that is created again finds its own slot, even if the default slot has become free. */
+async function readSlotFacts(
+  config: Config,
+  facts: CompletionFacts,
+  probe: (slot: Config) => ReturnType<typeof readPublicationFacts>,
+): Promise<PublicationFacts | null> {
+  const ownSlot = toOwnSlot(config)
+  const own = await probe(ownSlot)
+  if (own === null || Object.keys(ownSlot).length === 0) return own
+  const isNew = facts.connectors.every((each) => each.config['name'] !== config['name'])
+  const isChosen = (isNew && own.hasSlot) || Object.keys(chooseSlot(config, facts)).length > 0
+  const standard = isChosen ? null : await probe({})
+  return isChosen || (isNew && standard?.isSlotRefused) ? { ...own, needsOwnSlot: true } : standard
+}
+
 /** Returns null for another connector, and if the database cannot be checked. */
 async function readPublicationFacts(
   worker: ConnectWorker,
   request: HttpRequest,
   config: Config,
-): Promise<PublicationFacts | null> {
+): Promise<(PublicationFacts & { readonly isSlotRefused: boolean }) | null> {
   const publications: string[] = []
+  let isSlotRefused = false
   let hasSlot: boolean | null = null
   for (const name of listPublicationNames(config)) {
     // In this mode, the check has a finding about the publication only if it is missing.
@@ -96,7 +115,8 @@ async function readPublicationFacts(
     })
     if (findings === undefined) return null
     hasSlot = findings.some(({ retainedBytes }) => retainedBytes !== undefined)
+    isSlotRefused = findings.some(({ setting, level }) => setting === 'slot.name' && level === 'error')
     if (!findings.some(({ setting }) => setting === 'publication.name')) publications.push(name)
   }
-  return hasSlot === null ? null : { hasSlot, publications }
+  return hasSlot === null ? null : { hasSlot, publications, isSlotRefused }
 }

@@ -4,7 +4,8 @@ import type { Config } from '../settings.ts'
 import { type ConnectFixture, SOON } from './connect-fixture.ts'
 import type { WorkloadServer } from './workloads/workload-servers.ts'
 
-interface Scene {
+/** What the tests need from the file that runs them. */
+export interface Scene {
   /** `prepare` starts another space, which also names the connector and its topic. */
   readonly current: () => { connect: ConnectFixture; server: WorkloadServer; space: string }
   readonly prepare: (statements: readonly string[]) => Promise<void>
