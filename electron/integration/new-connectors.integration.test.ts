@@ -189,6 +189,26 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
     await waitForFailure('wides', 'several partitions')
   })
 
+  it('gets its own slot if the default slot belongs to another database, and writes readable decimals', async () => {
+    await postgres.query("SELECT pg_create_logical_replication_slot('debezium', 'pgoutput')", 'copy')
+    await postgres.query(
+      'CREATE TABLE fee (id int PRIMARY KEY, amount numeric); INSERT INTO fee VALUES (1, 414.47)',
+    )
+    const { 'slot.name': _, ...capture } = captureOf('fee')
+    const config = {
+      ...capture,
+      'value.converter': 'JsonConverter',
+      'value.converter.schemas.enable': 'false',
+    }
+    const { status, stderr } = await applyFile(config)
+    expect(status, stderr).toBe(0)
+    expect(stderr).toMatch(/slot\.name .* debezium_fee/)
+    await expect
+      .poll(async () => (await fixture.run(['consume', 'shop.public.fee'])).stdout, POLL)
+      .toContain('414.47')
+    expect((await applyFile(config)).stderr).toContain('Nothing to do')
+  })
+
   it('keeps the publication of a slot that a connector from the REST API has left', async () => {
     await postgres.query('CREATE PUBLICATION dbz_publication FOR TABLE guest')
     await postgres.query("SELECT pg_create_logical_replication_slot('old', 'pgoutput')")

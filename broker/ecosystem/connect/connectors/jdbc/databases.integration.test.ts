@@ -81,6 +81,17 @@ describe(
       await Promise.all([postgres.stop(), maria.stop()])
     })
 
+    it('stores a NULL key once in SQLite, even if the table has no other column', async () => {
+      const schema = { type: 'struct', fields: [{ field: 'id', type: 'int32', optional: true }] }
+      const rows = [null, 1, null, 2].map((id) => JSON.stringify({ schema, payload: { id } }))
+      await connect.produce(
+        'ids',
+        rows.map((row) => ({ key: row, value: row })),
+      )
+      await connect.put('ids', { ...REPLICA, ...databases.sqlite().config, topics: 'ids' })
+      await expect.poll(() => sqlite('SELECT id FROM ids ORDER BY id'), SOON).toEqual([[null], [1], [2]])
+    })
+
     it('keeps a copy of a table in each database, with exact values and odd names', async () => {
       const odd = `"Ö ""x""; --\`?"`
       await postgres.query(`CREATE TABLE items (id bigint PRIMARY KEY, ${odd} text, price numeric(30,4), at timestamp(6), big text);
