@@ -43,6 +43,8 @@ const DEFAULT_REQUEST_TIMEOUT_MS = 15_000
 
 /** A broker holds a forwarded request until the controller answers, and all later requests of its connection with it. */
 const FORWARDED_CONNECTION = 'forwarded'
+/** Reads of ZooKeeper wait behind each other, so they hold one thread together, and delay no other request. */
+const ZOOKEEPER_CONNECTION = 'zookeeper'
 /** A read that any broker can answer is sent to at most this many, if one after another turns out to be silent. */
 const MAX_BROKERS_PER_READ = 4
 const NO_TOPICS: MetadataQuery = { topics: [], allowAutoTopicCreation: false }
@@ -59,6 +61,8 @@ export interface RequestOptions {
   readonly waitMs?: number
   /** True if the caller compares the response with that of other brokers. */
   readonly checksSource?: boolean
+  /** True if the broker answers without ZooKeeper, unlike other requests of this API. */
+  readonly isFromMemory?: boolean
   /** Receives the address of each broker to which the request is sent. */
   readonly onSend?: (address: string) => void
 }
@@ -277,15 +281,20 @@ export class ClientCore {
     if (typeof options.broker === 'number' && isDetail(api)) this.monitor?.admitDetail(options.broker)
     const usualName = this.monitor !== null && isForwarded(api) ? FORWARDED_CONNECTION : SHARED_CONNECTION
     const connectionName = options.connectionName ?? usualName
-    const openConnection = await this.open(options.broker, connectionName, scope)
-    const { versions, address } = openConnection
-    const dependency = dependencyOf(api, { hasQuorum: versions.has(describeQuorum) })
-    const refusal = dependency && this.#heldThreads?.findRefusal(address, dependency)
-    if (refusal) throw refusal
+    let openConnection = await this.open(options.broker, connectionName, scope)
+    const { versions, address, endpoint } = openConnection
     const version =
       this.#usesHiddenApis && !versions.has(api)
         ? api.minVersion
         : versions.selectVersion(api, options.maxVersion)
+    const dependency = options.isFromMemory
+      ? null
+      : dependencyOf(api, { hasQuorum: versions.has(describeQuorum) })
+    const refusal = dependency && this.#heldThreads?.findRefusal(address, dependency)
+    if (refusal) throw refusal
+    const readsZooKeeper = dependency === 'zookeeper' && versions.hasAbility('zooKeeper')
+    if (readsZooKeeper && this.monitor !== null && connectionName === SHARED_CONNECTION)
+      openConnection = await this.pool.acquire(endpoint, ZOOKEEPER_CONNECTION, scope)
     const fullTimeoutMs = this.requestTimeoutMs + (options.waitMs ?? 0)
     const requestScope = this.linkPace === null ? null : this.scope({ timeoutMs: fullTimeoutMs })
     scope.signal.throwIfAborted()

@@ -10,6 +10,7 @@
 import { raceAbort } from '../base/race-abort.ts'
 import type { ApiCodec } from '../wire/codec.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
+import type { KafkaAbility } from './abilities.ts'
 import type { Admin } from './admin/admin.ts'
 import { createAdmin } from './admin/create-admin.ts'
 import { checkClientOptions } from './check-arguments.ts'
@@ -21,6 +22,7 @@ import type {
   KafkaClientOptions,
   LinkPace,
 } from './client-types.ts'
+import { SHARED_CONNECTION } from './connection-pool.ts'
 import { type CompactedTopicOptions, CompactedTopicReader } from './consumer/compacted-topic-reader.ts'
 import type { Consumer, ConsumerOptions } from './consumer/consumer-types.ts'
 import { KafkaConsumer } from './consumer/kafka-consumer.ts'
@@ -99,6 +101,12 @@ export class KafkaClient {
       broker: options.broker,
       scope: this.#core.scope(options),
     })
+  }
+
+  /** Asks any broker. Rejects with BROKER_NOT_AVAILABLE if none can be reached. */
+  async hasAbility(ability: KafkaAbility, options?: CallOptions): Promise<boolean> {
+    const { versions } = await this.#core.open('any', SHARED_CONNECTION, this.#core.scope(options))
+    return versions.hasAbility(ability)
   }
 
   /** Creates a producer. Throws a `KafkaError` if, for example, the client is closed. */

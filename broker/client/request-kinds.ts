@@ -39,6 +39,8 @@ const ZOOKEEPER_NAME =
 /** Returns what a request thread of the broker can wait for without a limit, or null. */
 export function dependencyOf(api: Api, { hasQuorum }: { readonly hasQuorum: boolean }): Dependency | null {
   if (api.name === 'DescribeLogDirs') return 'disk'
+  // The controller answers from its memory, so the response would not show that ZooKeeper is back.
+  if (api.name === 'ListPartitionReassignments') return null
   return !hasQuorum && (isForwarded(api) || ZOOKEEPER_NAME.test(api.name)) ? 'zookeeper' : null
 }
 

@@ -8,6 +8,7 @@ import type { ClientConnection } from '../net/client-connection.ts'
 import type { AnyApiCodec } from '../wire/codec.ts'
 import { type ApiVersionsResponse, apiVersions } from '../wire/generated/api-versions.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
+import { KAFKA_ABILITIES, type KafkaAbility } from './abilities.ts'
 import { throwIfError } from './failures.ts'
 
 const FIRST_REQUESTED_VERSION = 3
@@ -30,6 +31,12 @@ class BrokerVersions {
   /** True if the broker advertises the API. */
   has({ key }: Pick<AnyApiCodec, 'key'>): boolean {
     return this.#versionRangeByApiKey.has(key)
+  }
+
+  /** True if the broker advertises the version that the ability needs. */
+  hasAbility(ability: KafkaAbility): boolean {
+    const { apiKey, version } = KAFKA_ABILITIES[ability]
+    return (this.#versionRangeByApiKey.get(apiKey)?.max ?? -1) >= version
   }
 
   /**

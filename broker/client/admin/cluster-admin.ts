@@ -1,14 +1,12 @@
 import { describeCluster as describeClusterApi } from '../../wire/generated/describe-cluster.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { findKafkaLack } from '../abilities.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { SHARED_CONNECTION } from '../connection-pool.ts'
 import { throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 import type { ClusterDescription } from './admin.ts'
-
-/** First DescribeCluster version that can list fenced brokers. */
-const FIRST_VERSION_WITH_FENCED_BROKERS = 2
 
 /** Describes the cluster with DescribeCluster, or with Metadata before Kafka 2.8. */
 export function describeCluster(core: ClientCore, scope: CallScope): Promise<ClusterDescription> {
@@ -36,7 +34,7 @@ export async function requestCluster(
     describeClusterApi,
     (version) => ({
       includeClusterAuthorizedOperations: false,
-      ...(version >= FIRST_VERSION_WITH_FENCED_BROKERS ? { includeFencedBrokers: true } : {}),
+      ...(findKafkaLack('fencedBrokers', version) === null ? { includeFencedBrokers: true } : {}),
     }),
     { broker, scope },
   )

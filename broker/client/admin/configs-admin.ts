@@ -61,7 +61,11 @@ export async function describeConfigs(
             includeSynonyms: needsDetails,
             includeDocumentation: needsDetails,
           }),
-          { broker: brokerId === ANY_BROKER ? 'any' : brokerId, scope },
+          {
+            broker: brokerId === ANY_BROKER ? 'any' : brokerId,
+            scope,
+            isFromMemory: items.every(({ type }) => type === 'broker'),
+          },
         )
         return configsByQuery(response, items)
       },

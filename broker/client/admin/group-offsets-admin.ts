@@ -4,6 +4,7 @@ import { partitionKey } from '../../base/partition-key.ts'
 import { offsetDelete } from '../../wire/generated/offset-delete.ts'
 import { offsetFetch } from '../../wire/generated/offset-fetch.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { findKafkaLack } from '../abilities.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
@@ -19,8 +20,6 @@ const FIRST_VERSION_FOR_SEVERAL_GROUPS = 8
  * topics.
  */
 const LAST_VERSION_BY_NAME = 9
-/** First OffsetFetch version with `requireStable` (KIP-447). */
-const FIRST_VERSION_WITH_REQUIRE_STABLE = 7
 
 interface TopicOffsets {
   readonly name: string
@@ -47,8 +46,8 @@ export async function listGroupOffsets(
       const response = await core.request(
         offsetFetch,
         (version) => {
-          if (requireStable && version < FIRST_VERSION_WITH_REQUIRE_STABLE)
-            throw new KafkaError('UNSUPPORTED_VERSION', 'Stable offsets require Kafka 2.5 or later')
+          const lack = requireStable ? findKafkaLack('stableOffsets', version) : null
+          if (lack !== null) throw new KafkaError('UNSUPPORTED_VERSION', lack)
           if (version < FIRST_VERSION_FOR_SEVERAL_GROUPS) requestedGroupIds = remainingGroupIds.slice(0, 1)
           return version < FIRST_VERSION_FOR_SEVERAL_GROUPS
             ? { groupId: requestedGroupIds[0] ?? '', topics: null, requireStable }

@@ -2,7 +2,12 @@ import type { Int64 } from '../../base/int64.ts'
 import { partitionKey } from '../../base/partition-key.ts'
 import { listOffsets as listOffsetsApi } from '../../wire/generated/list-offsets.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { MAX_TIMESTAMP } from '../../wire/special-timestamps.ts'
+import {
+  EARLIEST_LOCAL_TIMESTAMP,
+  LATEST_TIERED_TIMESTAMP,
+  MAX_TIMESTAMP,
+} from '../../wire/special-timestamps.ts'
+import { findKafkaLack } from '../abilities.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { Isolation } from '../client-types.ts'
@@ -12,9 +17,9 @@ import type { OffsetQuery } from './admin.ts'
 
 /** An older broker would take these special timestamps for a time, and return a wrong offset. */
 const NEWER_TIMESTAMPS = [
-  { timestamp: MAX_TIMESTAMP, firstVersion: 7, what: 'the highest timestamp', release: '3.0' },
-  { timestamp: -4, firstVersion: 8, what: 'the first local offset', release: '3.5' },
-  { timestamp: -5, firstVersion: 9, what: 'the last remote offset', release: '3.9' },
+  [MAX_TIMESTAMP, 'maxTimestamp'],
+  [EARLIEST_LOCAL_TIMESTAMP, 'localStart'],
+  [LATEST_TIERED_TIMESTAMP, 'lastTiered'],
 ] as const
 /** First ListOffsets version with the field `timeoutMs`. */
 const FIRST_VERSION_WITH_TIMEOUT = 10
@@ -43,9 +48,10 @@ export async function requestOffsets(
   const response = await core.request(
     listOffsetsApi,
     (version) => {
-      for (const { timestamp, firstVersion, what, release } of NEWER_TIMESTAMPS) {
-        if (version < firstVersion && items.some(({ timestampMs }) => timestampMs === timestamp))
-          throw new KafkaError('UNSUPPORTED_VERSION', `Finding ${what} requires Kafka ${release} or later`)
+      for (const [timestamp, ability] of NEWER_TIMESTAMPS) {
+        const lack = findKafkaLack(ability, version)
+        if (lack !== null && items.some(({ timestampMs }) => timestampMs === timestamp))
+          throw new KafkaError('UNSUPPORTED_VERSION', lack)
       }
       return {
         replicaId: isolation === null ? DEBUGGING_REPLICA_ID : CONSUMER_REPLICA_ID,

@@ -6,7 +6,7 @@
  * connection sends that broker another request of the kind until the response has come.
  */
 import type { Clock } from '../../base/clock.ts'
-import { HOUR_MS, MINUTE_MS } from '../../base/units.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/units.ts'
 import type { ClientConnection } from '../../net/client-connection.ts'
 import type { BrokerConnection, ConnectionPool } from '../connection-pool.ts'
 import { OccupiedError, UnreachableError } from '../failures.ts'
@@ -16,7 +16,7 @@ import type { BrokerStates, Dependency } from './broker-states.ts'
  * A broker closes an idle connection after ten minutes, and the response is lost with it. Only another request shows then whether
  * the broker has recovered, and it may hold another thread. These are the pauses before the second, third and later requests.
  */
-const PAUSES_MS = [10 * MINUTE_MS, HOUR_MS, 12 * HOUR_MS]
+const PAUSES_MS = [10 * MINUTE_MS, HOUR_MS, 12 * HOUR_MS, 7 * DAY_MS]
 /** A connection that closes sooner has been closed by a restart or by the network. */
 const MIN_IDLE_CLOSE_MS = 4 * MINUTE_MS
 const DEPENDENCIES = { zookeeper: 'ZooKeeper', disk: 'a disk' }
@@ -25,6 +25,11 @@ interface Parts {
   readonly states: BrokerStates
   readonly clock: Clock
   readonly pool: ConnectionPool
+}
+
+/** Returns how long a broker gets no further request after this many have got no response. */
+export function pauseAfterMs(strikeCount: number): number {
+  return PAUSES_MS[Math.min(strikeCount, PAUSES_MS.length) - 1] ?? 0
 }
 
 /** The requests of one client that can hold a thread. */
@@ -69,7 +74,7 @@ export class HeldThreads {
       // A broker reads the next request of a connection only after it has answered the one before.
       if (strikeCount > 0 || reports.values().next().value !== report) return
       strikeCount = (states.heldThreadOf(address, dependency)?.strikeCount ?? 0) + 1
-      const untilMs = clock.nowMs() + (PAUSES_MS[Math.min(strikeCount, PAUSES_MS.length) - 1] ?? 0)
+      const untilMs = clock.nowMs() + pauseAfterMs(strikeCount)
       states.report({ address, dependency, heldThread: { apiName, sinceMs, untilMs, strikeCount } })
       pool.keepAside(open, new UnreachableError(`The broker at ${address} has not answered ${apiName}`))
       // If the broker cannot be reached at all, the silence says nothing about its threads.

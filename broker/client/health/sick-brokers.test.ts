@@ -49,6 +49,13 @@ describe('a broker that waits for ZooKeeper', () => {
   }
   const TOPIC = [{ type: 'topic', name: 'orders' }] as const
 
+  it('still names the controller', async () => {
+    const { client, runWithClock } = startOutage(1)
+    await runWithClock(client.admin.describeConfigs(TOPIC))
+    await runWithClock(client.admin.describeConfigs(TOPIC))
+    expect(await runWithClock(client.admin.findController())).toBe(1)
+  })
+
   it.each([1, 2, 3, 4, 5, 6])(
     'gives one thread to any calls of any clients, and serves other requests (seed %i)',
     async (seed) => {
