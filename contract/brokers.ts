@@ -22,11 +22,13 @@ export type SilentBroker = z.infer<typeof SilentBroker>
 /** A broker and statistics about its replicas. */
 export const Broker = z.object({
   id: BrokerId,
-  host: z.string(),
-  port: z.number().int(),
+  /** The host and the port are null if the cluster names the broker only among the replicas, as Kafka before 4.0 does if it is down. */
+  host: z.string().nullable(),
+  port: z.number().int().nullable(),
   rack: z.string().nullable(),
   /** True if the node also has the controller role and is the active controller. */
   isController: z.boolean(),
+  /** True if the broker is down. */
   isFenced: z.boolean(),
   partitionCount: z.number().int(),
   leaderCount: z.number().int(),

@@ -244,17 +244,25 @@ export interface ScramUser {
 /** The cluster and its brokers. */
 export interface ClusterDescription {
   readonly clusterId: string | null
-  /** `isFenced` is always false before Kafka 4.0, because older brokers do not report fencing. */
+  /** Without the ability `fencedBrokers`, a broker that is down is missing. `describePlacement` finds it. */
   readonly brokers: readonly (BrokerAddress & { readonly isFenced: boolean })[]
   /** Finalized feature levels; empty before Kafka 2.7. */
   readonly features: ReadonlyMap<string, number>
 }
 
-/** The brokers of a cluster and the replica assignments of all topics. `isFenced` is false before Kafka 4.0. */
+/** A broker that the cluster lists, or that it names only among the replicas, and whose address is then null. */
+export interface PlacedBroker extends Omit<BrokerAddress, 'host' | 'port'> {
+  readonly host: string | null
+  readonly port: number | null
+  /** True if the broker is down, on every version of Kafka. */
+  readonly isFenced: boolean
+}
+
+/** The brokers of a cluster, sorted by id, and the replica assignments of all topics. */
 export interface ClusterPlacement {
   /** Null before Kafka 0.10.1. */
   readonly clusterId: string | null
-  readonly brokers: readonly (BrokerAddress & { readonly isFenced: boolean })[]
+  readonly brokers: readonly PlacedBroker[]
   readonly topics: ClusterMetadata['topics']
 }
 

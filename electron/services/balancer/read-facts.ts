@@ -45,18 +45,13 @@ export async function readFacts({ admin }: KafkaClient, signal: AbortSignal): Pr
       }
     }),
   )
-  // Before Kafka 4.0, a broker that is down appears only among the replicas.
-  const racks = new Map(brokers.map(({ brokerId, rack }) => [brokerId, rack]))
-  const ids = new Set([...racks.keys(), ...partitions.flatMap(({ replicas }) => replicas)])
   return {
-    brokers: [...ids]
-      .sort((first, second) => first - second)
-      .map((id) => ({
-        id,
-        rack: racks.get(id) ?? null,
-        isUp: upIds.includes(id),
-        disk: disks.get(id) ?? null,
-      })),
+    brokers: brokers.map(({ brokerId: id, rack, isFenced }) => ({
+      id,
+      rack,
+      isUp: !isFenced,
+      disk: disks.get(id) ?? null,
+    })),
     partitions,
   }
 }

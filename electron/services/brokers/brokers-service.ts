@@ -41,7 +41,9 @@ export function createBrokersService(
           client.findHidden(['topics'], signal),
           admin.describeLogDirs(
             cluster.brokers
-              .filter(({ brokerId, isFenced }) => !isFenced && !frozenIds.has(brokerId))
+              .filter(
+                ({ brokerId, host, isFenced }) => host !== null && !isFenced && !frozenIds.has(brokerId),
+              )
               .map(({ brokerId }) => brokerId),
             { timeoutMs: LOG_DIRS_TIMEOUT_MS, signal },
           ),

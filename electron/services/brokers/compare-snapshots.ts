@@ -11,12 +11,7 @@ export interface ClusterSnapshot {
   readonly topics: readonly MapTopic[]
 }
 
-/**
- * Converts cluster metadata to a snapshot. A broker that has replicas but is missing from the metadata is marked as
- * down.
- */
 export function toClusterSnapshot(placement: ClusterPlacement, atMs: number): ClusterSnapshot {
-  const reportedBrokers = new Map(placement.brokers.map((broker) => [broker.brokerId, broker]))
   const topics = [...placement.topics.values()]
     .filter(({ error }) => error === null)
     .sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -31,15 +26,11 @@ export function toClusterSnapshot(placement: ClusterPlacement, atMs: number): Cl
         inSync: [...inSyncReplicas],
       })),
     }))
-  const brokerIds = new Set(reportedBrokers.keys())
-  for (const { partitions } of topics)
-    for (const { replicas } of partitions) for (const id of replicas) brokerIds.add(id)
-  const brokers = [...brokerIds]
-    .sort((a, b) => a - b)
-    .map((id) => {
-      const broker = reportedBrokers.get(id)
-      return { id, rack: broker?.rack ?? null, isDown: broker === undefined || broker.isFenced }
-    })
+  const brokers = placement.brokers.map(({ brokerId, rack, isFenced }) => ({
+    id: brokerId,
+    rack,
+    isDown: isFenced,
+  }))
   return { atMs, brokers, topics }
 }
 

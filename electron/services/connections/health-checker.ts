@@ -70,7 +70,8 @@ export class HealthChecker {
       if (refusal !== null) throw new LoginRefusedError(refusal)
       openClient.areCredentialsRejected = false
       openClient.brokers = listBrokerAddresses(cluster)
-      this.#parts.states.set(createConnectedState(id, cluster, this.#parts.findLocal(id)))
+      const brokers = openClient.client.addUnlistedBrokers(cluster.brokers)
+      this.#parts.states.set(createConnectedState(id, { ...cluster, brokers }, this.#parts.findLocal(id)))
     } catch (error) {
       if (this.#parts.openClients.get(id) !== openClient) return
       this.#setFailed(id, openClient, error)

@@ -2,6 +2,7 @@
 import { type Admin, type ClientAccess, type KafkaClientOptions, KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Logger } from '#broker/base/logger'
+import type { BrokerStates } from '#broker/client/health/broker-states'
 import type { HttpEndpoint } from '#broker/http/http-client'
 import { type ConnectionProfile, type ConnectionState, NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { MaskingRules } from '#contract/settings'
@@ -35,6 +36,8 @@ export interface ConnectionsOptions {
   readonly recordActivity: RecordActivity
   /** Without it, an entry is written only after its change. */
   readonly recordAhead?: RecordAhead
+  /** Called with the states of each remote connection, before its first request. */
+  readonly watchBrokers?: (states: BrokerStates) => void
   /** A command has none, because it ends after one read. */
   readonly keptBatches?: KeptBatches | undefined
 }
@@ -70,7 +73,7 @@ export function listBrokerAddresses({ brokers }: Cluster): BrokerAddress[] {
 
 export function createConnectedState(
   id: ConnectionId,
-  cluster: Cluster,
+  cluster: Omit<Cluster, 'brokers'> & { readonly brokers: readonly { readonly isFenced: boolean }[] },
   local: LocalConnection | undefined,
 ): ConnectionState {
   return {

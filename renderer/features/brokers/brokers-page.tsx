@@ -5,6 +5,7 @@ import { z } from 'zod'
 import type { Broker } from '#contract/brokers'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConfigEditing } from '../../domain/changes/use-config-editing.ts'
+import { formatBrokerAddress } from '../../domain/cluster/broker-address.ts'
 import { brokerCountText } from '../../domain/cluster/broker-count.ts'
 import { controllerText } from '../../domain/cluster/controller-text.ts'
 import { EventFeed } from '../../domain/cluster/event-feed.tsx'
@@ -135,10 +136,15 @@ export function BrokersPage() {
                 rowTone={({ isFenced }) => (isFenced ? 'bad' : undefined)}
                 rowMenu={({ id, host, port }) => [
                   { id: 'configs', label: 'Configuration', onSelect: () => setSearch({ broker: id }) },
-                  { id: 'copy', label: 'Copy address', onSelect: () => void copyText(`${host}:${port}`) },
+                  {
+                    id: 'copy',
+                    label: 'Copy address',
+                    disabledReason: host === null ? 'The cluster does not report the address' : null,
+                    onSelect: () => void copyText(formatBrokerAddress({ host, port })),
+                  },
                   ...actions.brokerMenuEntries(id),
                 ]}
-                copyText={({ host, port }) => `${host}:${port}`}
+                copyText={formatBrokerAddress}
                 error={
                   summaryQuery.isError && summary === undefined ? (
                     <QueryFailure what="Brokers" query={summaryQuery} />
@@ -186,7 +192,7 @@ function BrokerConfigs({ broker, onClose }: { readonly broker: Broker; readonly 
       <header className="broker-configs-header">
         <h2 className="fill">
           Configuration of broker {broker.id}{' '}
-          <span className="mono muted">{`${broker.host}:${broker.port}`}</span>
+          <span className="mono muted">{formatBrokerAddress(broker)}</span>
         </h2>
         <IconButton
           isSmall

@@ -1,6 +1,7 @@
 import type { Broker } from '#contract/brokers'
 import type { LocalNode } from '#contract/local-cluster'
 import { formatPercent } from '#contract/logic/text/format-number'
+import { formatBrokerAddress } from '../../domain/cluster/broker-address.ts'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { brokerStatus } from '../../domain/cluster/broker-state.ts'
 import { Bytes, Count } from '../../domain/values/values.tsx'
@@ -27,11 +28,11 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
     width: 200,
     isAlwaysVisible: true,
     besideName: 76,
-    nameOf: ({ host, port }) => `${host}:${port}`,
+    nameOf: formatBrokerAddress,
     sortBy: ({ host }) => host,
     cell: ({ host, port, isController }) => (
       <span className="row">
-        <Name text={`${host}:${port}`} />
+        <Name text={formatBrokerAddress({ host, port })} />
         {isController && <Badge>controller</Badge>}
       </span>
     ),
@@ -55,7 +56,7 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
     header: 'Rack',
     width: 90,
     sortBy: ({ rack }) => rack,
-    cell: ({ rack }) => rack ?? <span className="muted">none</span>,
+    cell: ({ rack, host }) => rack ?? <span className="muted">{host === null ? 'unknown' : 'none'}</span>,
   },
   numberColumn('Leaders', ({ leaderCount }) => leaderCount, {
     id: 'leads',

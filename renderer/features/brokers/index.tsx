@@ -1,5 +1,6 @@
 import { Server } from 'lucide-react'
 import type { ClusterSummary } from '#contract/brokers'
+import { formatBrokerAddress } from '../../domain/cluster/broker-address.ts'
 import {
   type PaletteTargetSource,
   useResourcePaletteTargets,
@@ -36,7 +37,7 @@ const BROKER_TARGETS: PaletteTargetSource<ClusterSummary> = {
   toTargets: ({ brokers }, connectionId) =>
     brokers.map(({ id, host, port }) => ({
       id: `broker:${id}`,
-      label: `Broker ${id} ${host}:${port}`,
+      label: `Broker ${id} ${formatBrokerAddress({ host, port })}`,
       kind: 'Broker',
       target: routes.brokers(connectionId, { broker: id }),
     })),

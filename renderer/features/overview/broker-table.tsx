@@ -1,6 +1,7 @@
 import type { Broker } from '#contract/brokers'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatPercent } from '#contract/logic/text/format-number'
+import { formatBrokerAddress } from '../../domain/cluster/broker-address.ts'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { brokerStatus } from '../../domain/cluster/broker-state.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -56,10 +57,10 @@ function BrokerRow({ broker }: { readonly broker: Broker }) {
           <BrokerChip id={id} state={isFenced ? 'offline' : 'inSync'} />
           <PageLink
             className="object-link name-link"
-            title={`${host}:${port}`}
+            title={formatBrokerAddress({ host, port })}
             to={routes.brokers(connectionId, { broker: id })}
           >
-            <Name text={`${host}:${port}`} />
+            <Name text={formatBrokerAddress({ host, port })} />
           </PageLink>
           {tone !== 'good' && <span className="overview-bad nowrap">{label.toLowerCase()}</span>}
         </span>

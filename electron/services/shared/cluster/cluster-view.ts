@@ -18,6 +18,7 @@ import {
   type TopicMetadata,
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { addUnlistedBrokers } from '#broker/client/admin/placement-admin'
 import { SilentBrokerError } from '#broker/client/failures'
 import { addressOf } from '#broker/client/health/broker-monitor'
 import { metadata as metadataApi } from '#broker/wire/generated/metadata'
@@ -82,6 +83,7 @@ export class ClusterView extends KafkaClient {
   readonly #sizes: SharedRead<readonly BrokerLogDirs[]>
   readonly #onAclChange: () => void
   #cancelTimers: readonly (() => void)[] = []
+  #latestTopics: ClusterMetadata['topics'] = new Map()
   #size: ClusterSize = { topicCount: 0, partitionCount: 0, replicaCount: 0, groupCount: 0 }
 
   constructor({ link, runtime, onAclChange, ...options }: ViewOptions) {
@@ -120,6 +122,11 @@ export class ClusterView extends KafkaClient {
         sinceMs,
         reason,
       }))
+  }
+
+  /** Adds the brokers that the latest metadata names only among the replicas. Sends no request. */
+  addUnlistedBrokers(brokers: Parameters<typeof addUnlistedBrokers>[0]) {
+    return addUnlistedBrokers(brokers, this.#latestTopics)
   }
 
   /** Changes with each round. Undefined without rounds. */
@@ -200,6 +207,7 @@ export class ClusterView extends KafkaClient {
   }
 
   #noteAllTopics(metadata: ClusterMetadata): ClusterMetadata {
+    this.#latestTopics = metadata.topics
     const topics = [...metadata.topics.values()]
     for (const topic of topics) noteTopicRights(this.#refusals, topic)
     this.rights.noteAnswer('topics', 'all', metadata.topics.keys())
@@ -273,7 +281,7 @@ export class ClusterView extends KafkaClient {
           this.metadata({ ...options, fresh: true }),
           admin.describeCluster(options),
         ])
-        return { ...metadata, brokers: brokers.toSorted((a, b) => a.brokerId - b.brokerId) }
+        return { ...metadata, brokers: addUnlistedBrokers(brokers, metadata.topics) }
       },
       listGroups: ({ signal, ...options } = {}) =>
         this.#groups.get({ sinceMs: this.#freshSinceMs(), signal }, async () => {
