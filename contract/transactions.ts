@@ -52,9 +52,9 @@ export const Producer = z.object({
   transactionalId: z.string().nullable(),
   /**
    * True if the producer has a hanging transaction. Such a transaction is open in the partition, but it will never end,
-   * because no transaction coordinator tracks it.
+   * because no transaction coordinator tracks it. Null if a transaction is open, and its coordinator may be one that Loupe cannot ask.
    */
-  isHanging: z.boolean(),
+  isHanging: z.boolean().nullable(),
 })
 export type Producer = z.infer<typeof Producer>
 
@@ -64,10 +64,8 @@ export const TransactionOverview = z.object({
   transactions: z.array(Transaction),
   /** Sorted by topic and partition. */
   producers: z.array(Producer),
-  /**
-   * While a broker does not list its transactions, or Kafka may hide some, none is reported as hanging, because Loupe may
-   * not see the coordinator of a transaction that appears to hang.
-   */
+  /** Null if none was found, but some producers or coordinators are unknown, as on Kafka before 3.0. */
+  hangingCount: z.number().int().nullable(),
   caveats: Caveats,
 })
 export type TransactionOverview = z.infer<typeof TransactionOverview>

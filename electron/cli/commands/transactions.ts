@@ -23,7 +23,7 @@ export const transactions: CommandGroup = {
         const open = overview.producers.filter(({ openSinceOffset }) => openSinceOffset !== null)
         await printObject(
           call,
-          { hangingCount: open.filter(({ isHanging }) => isHanging).length },
+          { hangingCount: overview.hangingCount },
           {
             transactions: overview.transactions.map(
               ({ transactionalId, state, producerId, isOverdue, partitions }) => ({

@@ -44,6 +44,7 @@ describe('the transactions service with a real cluster', () => {
     expect(await service.overview({ connectionId }, context)).toEqual({
       transactions: [],
       producers: [],
+      hangingCount: 0,
 
       caveats: [],
     })
@@ -161,23 +162,31 @@ describe('a transaction', () => {
     ['ended between the two DescribeProducers requests', { transactions: [], failedBrokers: [] }, [40, -1]],
     ['ended and the producer started a new transaction', { transactions: [], failedBrokers: [] }, [40, 52]],
     ['is known to its coordinator', { transactions: [describedTransaction()], failedBrokers: [] }, [40, 40]],
-    [
-      'may be known to a coordinator that does not respond',
-      { transactions: [], failedBrokers: [{ brokerId: 2, error: new KafkaError('NETWORK_EXCEPTION') }] },
-      [40, 40],
-    ],
   ])('is not hanging if it %s', async (_what, listing, openOffsets) => {
-    const { producers } = await readOverview({ listing, openOffsets })
-    expect(producers).toMatchObject([{ isHanging: false }])
+    expect(await readOverview({ listing, openOffsets })).toMatchObject({
+      producers: [{ isHanging: false }],
+      hangingCount: 0,
+    })
   })
 
-  it('is not hanging if its coordinator may be a dead broker, which no request reaches', async () => {
+  it.each(['NETWORK_EXCEPTION', 'UNSUPPORTED_VERSION'] as const)(
+    'is unknown if a coordinator fails with %s',
+    async (name) => {
+      const listing = { transactions: [], failedBrokers: [{ brokerId: 2, error: new KafkaError(name) }] }
+      expect(await readOverview({ listing, openOffsets: [40, 40] })).toMatchObject({
+        producers: [{ isHanging: null }],
+        hangingCount: null,
+      })
+    },
+  )
+
+  it('is unknown if its coordinator may be a dead broker, which no request reaches', async () => {
     const { producers, caveats } = await readOverview({
       listing: { transactions: [], failedBrokers: [] },
       openOffsets: [40, 40],
       hasDeadCoordinator: true,
     })
-    expect(producers).toMatchObject([{ isHanging: false }])
+    expect(producers).toMatchObject([{ isHanging: null }])
     expect(caveats).toContainEqual(expect.objectContaining({ code: 'unreadable', brokerIds: [2] }))
   })
 

@@ -82,11 +82,18 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
             ),
           )
         const producersWithTransactions = joinTransactions(producers, transactions)
-        const hangingCandidates =
-          failedBrokers.length > 0 || mayHideTransactions
-            ? []
-            : producersWithTransactions.filter(hasTransactionUnknownToCoordinator)
-        const hangingKeys = await findHangingTransactionKeys(client, hangingCandidates, signal)
+        const knowsCoordinators = failedBrokers.length === 0 && !mayHideTransactions
+        const candidates = producersWithTransactions.filter(hasTransactionUnknownToCoordinator)
+        const hangingKeys = await findHangingTransactionKeys(
+          client,
+          knowsCoordinators ? candidates : [],
+          signal,
+        )
+        const knowsProducers =
+          !missingApi &&
+          unreadCount + refusedCount === 0 &&
+          !caveats.some(({ subject }) => subject === 'topics')
+        const isComplete = knowsProducers && (knowsCoordinators || candidates.length === 0)
         const nowMs = clock.nowMs()
         return {
           transactions: transactions
@@ -94,9 +101,12 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
             .sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)),
           producers: producersWithTransactions.map((producer) => ({
             ...producer,
-            isHanging: hangingKeys.has(transactionKey(producer)),
+            isHanging:
+              !knowsCoordinators && hasTransactionUnknownToCoordinator(producer)
+                ? null
+                : hangingKeys.has(transactionKey(producer)),
           })),
-
+          hangingCount: isComplete || hangingKeys.size > 0 ? hangingKeys.size : null,
           caveats,
         }
       }),

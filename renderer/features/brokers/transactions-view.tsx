@@ -51,7 +51,7 @@ export function TransactionsView() {
     () => filterOverview(data, text, showsOnlyOpen),
     [data, text, showsOnlyOpen],
   )
-  const hangingCount = data?.producers.filter(({ isHanging }) => isHanging).length ?? 0
+  const hangingCount = data?.hangingCount ?? 0
   const abort = useAbortTransaction()
   const tableProps = {
     isLoading: query.isPending,
@@ -122,14 +122,22 @@ export function TransactionsView() {
           rowTone={({ isHanging }) => (isHanging ? 'bad' : undefined)}
           rowMenu={(producer) => [abort.menuEntryOf(producer)]}
           empty={
-            <EmptyState title={data?.producers.length === 0 ? 'No producers' : 'Nothing matches this filter'}>
+            <EmptyState
+              title={
+                data?.producers.length === 0
+                  ? data.caveats.length === 0
+                    ? 'No producers'
+                    : 'You see no producer'
+                  : 'Nothing matches this filter'
+              }
+            >
               {data?.producers.length === 0 && 'Idempotent and transactional producers appear here.'}
             </EmptyState>
           }
           {...tableProps}
         />
       )}
-      {data !== undefined && <StatusBarSummary data={data} hangingCount={hangingCount} />}
+      {data !== undefined && <StatusBarSummary data={data} />}
     </>
   )
 }
@@ -205,18 +213,22 @@ function useAbortTransaction() {
   }
 }
 
-function StatusBarSummary(props: { readonly data: TransactionOverview; readonly hangingCount: number }) {
-  const { data, hangingCount } = props
-  const openCount = data.transactions.filter(({ startedAtMs }) => startedAtMs !== null).length
-  const overdueCount = data.transactions.filter(({ isOverdue }) => isOverdue).length
+/** Leaves out the counts that are unknown. */
+function StatusBarSummary({ data }: { readonly data: TransactionOverview }) {
+  const { transactions, producers, hangingCount, caveats } = data
+  const openCount = transactions.filter(({ startedAtMs }) => startedAtMs !== null).length
+  const overdueCount = transactions.filter(({ isOverdue }) => isOverdue).length
+  const isKnown = (list: readonly unknown[]) => list.length > 0 || caveats.length === 0
+  const parts = [
+    isKnown(transactions) &&
+      `${plural(transactions.length, 'transactional id')}, ${formatInteger(openCount)} open`,
+    overdueCount > 0 && `${formatInteger(overdueCount)} overdue`,
+    hangingCount !== null && `${formatInteger(hangingCount)} hanging`,
+    isKnown(producers) && plural(producers.length, 'producer entry', 'producer entries'),
+  ]
   return (
     <StatusBarText>
-      <span>
-        {plural(data.transactions.length, 'transactional id')}, {formatInteger(openCount)} open,{' '}
-        {overdueCount > 0 && `${formatInteger(overdueCount)} overdue, `}
-        {formatInteger(hangingCount)} hanging,{' '}
-        {plural(data.producers.length, 'producer entry', 'producer entries')}
-      </span>
+      <span>{parts.filter(Boolean).join(', ')}</span>
     </StatusBarText>
   )
 }
