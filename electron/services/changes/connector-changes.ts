@@ -75,6 +75,8 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
     const { connect, config: current } = worker
     if (current !== null && (change.createAs !== undefined || change.startsOver))
       throw new AppError('already-exists', `The connector ${connector} already exists.`)
+    if (change.startsOver || (change.createAs ?? 'RUNNING') !== 'RUNNING')
+      await worker.rest.require('initialState')
     const config = connect.unmask({ ...change.config, name: connector }, current)
     const names = listChangedSettings(connect.resolve(current ?? {}), connect.resolve(config))
     const format = (values: ConnectorConfig) =>
@@ -154,6 +156,7 @@ export const connectorState = toHandler<ChangeOf<'connectorState'>>({
   },
   request: toStateRequest,
   read: async (change, worker) => {
+    if (change.state === 'STOPPED') await worker.rest.require('stop')
     const before = await readTargetState(change, worker)
     const state = toPropertyState(`connectorState/${change.connector}`, 'state', {
       before,
@@ -179,22 +182,34 @@ export const restartConnector = toHandler<ChangeOf<'restartConnector'>>({
     after: typeof tasks === 'number' ? `task ${tasks}` : `${tasks} tasks`,
     consequence: 'The tasks continue at their committed offsets.',
   }),
-  request: ({ connector, tasks, dismissesWarnings }) =>
-    dismissesWarnings
-      ? { method: 'DELETE', path: connectorPath(connector, '/warnings') }
-      : {
-          method: 'POST',
-          path: connectorPath(
-            connector,
-            typeof tasks === 'number'
-              ? `/tasks/${tasks}/restart`
-              : `/restart?includeTasks=true&onlyFailed=${tasks === 'failed'}`,
-          ),
-        },
-  read: async ({ connector, tasks }, { rest }) => {
+  request: toRestartRequest,
+  read: async (change, { rest }) => {
+    const { connector, tasks } = change
+    if (await restartsOneByOne(change, rest)) {
+      const requests = await listSingleRestarts(change, rest)
+      return { command: requests.map((request) => formatCurlCommand(rest, request)).join('\n') }
+    }
     const status = typeof tasks === 'number' ? await rest.readStatus(connector) : null
     if (status === null || status.tasks.some(({ id }) => id === tasks)) return {}
     throw new AppError('not-found', `The connector ${connector} has no task ${tasks}.`)
+  },
+  apply: async (change, { rest }) => {
+    let sentCount = 0
+    if (!(await restartsOneByOne(change, rest))) {
+      const reply = await rest.send(toRestartRequest(change))
+      // A worker that has ignored the parameters sends no states. Its version can have an unknown form.
+      if (reply.trim() !== '' || !concernsSeveralTasks(change)) return APPLIED
+      sentCount = 1
+    }
+    const requests = await listSingleRestarts(change, rest, { skipsConnector: sentCount > 0 })
+    for (const request of requests) {
+      const outcome = await rest.send(request).then(() => APPLIED, toOutcome)
+      if (outcome.state === 'not-applied' && sentCount > 0)
+        return { ...outcome, isPartial: true, reason: `Only some tasks were restarted. ${outcome.reason}` }
+      if (outcome.state !== 'applied') return outcome
+      sentCount += 1
+    }
+    return APPLIED
   },
 })
 
@@ -237,11 +252,14 @@ export const deleteConnector = toHandler<ChangeOf<'deleteConnector'>>({
     if (dropsSlot && !(await worker.rest.describeWorker()).isLoupe)
       throw new AppError('unsupported', 'A Java worker cannot drop the slot. Use pg_drop_replication_slot.')
     const createAs = await readTargetState(change, worker)
+    // An undo that creates a paused connector as a running one would move records.
+    const hasUndo =
+      !dropsSlot && (createAs === 'RUNNING' || (await worker.rest.findLack('initialState')) === null)
     return {
       before: config['connector.class'] ?? connector,
-      isPermanent: dropsSlot,
+      isPermanent: !hasUndo,
       state: { object: `connector/${connector}`, before: config, after: {} },
-      undo: dropsSlot ? null : { type: 'saveConnector', connector, connectUrl, config, createAs },
+      undo: hasUndo ? { type: 'saveConnector', connector, connectUrl, config, createAs } : null,
     }
   },
   readBack: async ({ dropsSlot }, worker, before) => {
@@ -280,6 +298,7 @@ export const connectorOffsets = toHandler<ChangeOf<'connectorOffsets'>>({
       : { method: 'PATCH', path, body: `{"offsets":[${items.join(',')}]}` }
   },
   read: async (change, worker) => {
+    await worker.rest.require('alterOffsets')
     for (const { offset } of change.offsets ?? []) if (offset !== null) toObjectId(offset)
     if ((await readTargetState(change, worker)) !== 'STOPPED')
       throw new AppError('invalid-input', `Stop ${change.connector} before you change its offsets.`)
@@ -444,13 +463,45 @@ function toSaveRequest(
   const createAs = startsOver ? 'STOPPED' : change.createAs
   const config = { ...values, name }
   if (createAs === undefined) return { method: 'PUT', path: connectorPath(name, '/config'), body: config }
-  // Workers before Kafka 3.7 refuse `initial_state`.
+  // Only a worker with the ability `initialState` accepts the field.
   const state = createAs === 'RUNNING' ? {} : { initial_state: createAs }
   return { method: 'POST', path: 'connectors', body: { name, config, ...state } }
 }
 
 function toStateRequest({ connector, state }: ChangeOf<'connectorState'>): Request {
   return { method: 'PUT', path: connectorPath(connector, STATES[state].path) }
+}
+
+function toRestartRequest({ connector, tasks, dismissesWarnings }: ChangeOf<'restartConnector'>): Request {
+  if (dismissesWarnings) return { method: 'DELETE', path: connectorPath(connector, '/warnings') }
+  const suffix =
+    typeof tasks === 'number'
+      ? `/tasks/${tasks}/restart`
+      : `/restart?includeTasks=true&onlyFailed=${tasks === 'failed'}`
+  return { method: 'POST', path: connectorPath(connector, suffix) }
+}
+
+function concernsSeveralTasks({ tasks, dismissesWarnings }: ChangeOf<'restartConnector'>): boolean {
+  return !dismissesWarnings && typeof tasks !== 'number'
+}
+
+async function restartsOneByOne(change: ChangeOf<'restartConnector'>, rest: ConnectClient): Promise<boolean> {
+  return concernsSeveralTasks(change) && (await rest.findLack('restartTasks')) !== null
+}
+
+/** Returns the requests with which every version of Connect restarts the connector and its tasks, or those that have failed. */
+async function listSingleRestarts(
+  change: ChangeOf<'restartConnector'>,
+  rest: ConnectClient,
+  { skipsConnector = false } = {},
+): Promise<Request[]> {
+  const status = await rest.readStatus(change.connector)
+  if (status === null)
+    throw new AppError('not-found', `The connector ${change.connector} has not started yet.`)
+  const isChosen = ({ state }: { readonly state: string }) => change.tasks !== 'failed' || state === 'FAILED'
+  const ofTasks = status.tasks.filter(isChosen).map(({ id }) => toRestartRequest({ ...change, tasks: id }))
+  if (skipsConnector || !isChosen(status.connector)) return ofTasks
+  return [{ method: 'POST', path: connectorPath(change.connector, '/restart') }, ...ofTasks]
 }
 
 function toDeleteRequest({ connector }: ConnectorChange): Request {

@@ -234,7 +234,7 @@ async function findWritableMirror(
 async function openMirror(dependencies: MirrorDependencies, input: MirrorAddress, context: CallContext) {
   const { mirror, config, isLoupe, findings } = await findMirror(dependencies, input, context)
   const { sourceAlias } = readNames(config)
-  // Before Kafka 3.5, a worker does not tell its offsets. The offset syncs then have to do.
+  // Without the ability `readOffsets` of the worker, the offset syncs have to do.
   const offsets = await dependencies
     .services()
     .connect.offsets({ ...input, connector: mirror.connector }, context)

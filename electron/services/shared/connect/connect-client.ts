@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
+import { type ConnectAbility, findConnectLack } from '#broker/client/abilities'
 import { APP_TOKEN_HEADER } from '#broker/ecosystem/connect/index'
 import type { HttpEndpoint, HttpResponse } from '#broker/http/http-client'
 import { ServiceClient, type ServiceRequest } from '#broker/http/service-client'
@@ -127,6 +128,22 @@ export class ConnectClient {
     return { url: this.endpoint.url, version, isLoupe: commit === 'loupe' }
   }
 
+  /** Returns why the worker lacks an ability, or null. */
+  async findLack(ability: ConnectAbility): Promise<string | null> {
+    if (this.endpoint.isBuiltIn) return null
+    const worker = await this.describeWorker().catch((error: unknown) => {
+      if (!(error instanceof AppError) || this.#signal.aborted) throw error
+      return null // a gateway can pass on only the routes of connectors
+    })
+    return worker && findConnectLack(ability, worker.version)
+  }
+
+  /** @throws AppError `unsupported` if the worker is too old. */
+  async require(ability: ConnectAbility): Promise<void> {
+    const lack = await this.findLack(ability)
+    if (lack !== null) throw new AppError('unsupported', lack)
+  }
+
   /** Reads all connectors with one request. Only Loupe's worker adds `topics`; Java ignores that expansion. */
   readAll(
     expansions: readonly ('status' | 'topics')[] = ['status'],
@@ -176,7 +193,10 @@ export class ConnectClient {
   }
 
   async readOffsets(name: string): Promise<ConnectorOffset[]> {
-    const text = await this.send({ path: connectorPath(name, '/offsets') })
+    const text = await this.send({ path: connectorPath(name, '/offsets') }).catch(async (error: unknown) => {
+      if (error instanceof AppError && error.code === 'not-found') await this.require('readOffsets')
+      throw error
+    })
     this.#client.parse(z.object({}), text)
     const list = getJsonProperty(parseJsonNode(text), 'offsets')
     if (list?.kind !== 'array') throw new AppError('broker-error', 'Kafka Connect returned no offsets.')
