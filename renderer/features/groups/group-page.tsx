@@ -139,12 +139,14 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         !isUnavailable && (
           <>
             <Button onClick={() => setSearch({ dialog: 'reproduce' })}>Reproduce locally…</Button>
-            <PageLink
-              className="button button--default"
-              to={routes.group(connectionId, groupId, { view: 'reset' })}
-            >
-              Reset offsets
-            </PageLink>
+            {!detail.areMembersUnknown && (
+              <PageLink
+                className="button button--default"
+                to={routes.group(connectionId, groupId, { view: 'reset' })}
+              >
+                Reset offsets
+              </PageLink>
+            )}
             <MenuButton
               position="bottom-end"
               label="Group actions"
@@ -265,7 +267,7 @@ function GroupSummaryLine({ detail }: { readonly detail: GroupDetail | undefined
       <span title={stateExplanation(detail.state, detail.kind) ?? undefined}>
         <StateDot tone={groupStateIndicator(detail.state).tone} label={stateSummary(detail)} />
       </span>
-      <KindBadge kind={detail.kind} />
+      {!detail.areMembersUnknown && <KindBadge kind={detail.kind} />}
       <ClientLinks group={detail.groupId} />
       {detail.epochs !== null && (
         <span
