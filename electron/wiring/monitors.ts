@@ -13,6 +13,7 @@ import type { Connections } from '../services/connections/connections-service.ts
 import type { FlowDependencies } from '../services/flow/flow-service.ts'
 import { createFlowService } from '../services/flow/flow-service.ts'
 import { createHealthService } from '../services/health/health-service.ts'
+import type { ZooKeeperOutages } from '../services/health/zookeeper-outages.ts'
 import type { HistoryDependencies } from '../services/history/history-service.ts'
 import { HistoryStore } from '../services/history/history-store.ts'
 import { createTrafficReader } from '../services/history/read-traffic.ts'
@@ -41,6 +42,7 @@ interface MonitoredParts {
   readonly workspace: WorkspaceStore
   readonly clusters: LocalClusters
   readonly connections: Connections
+  readonly zooKeeper: ZooKeeperOutages
 }
 
 /** Creates the background tasks that monitor clusters: broker state, metrics and offset history. */
@@ -124,6 +126,7 @@ export function createOverviews(
     workspace,
     reader,
     balancer,
+    zooKeeper,
   }: MonitoredParts & { readonly reader: Reader; readonly balancer: BalancerService },
   parts: { collector: Collector; historySources: HistoryDependencies; sources: ReadingServices['sources'] },
 ): Pick<AppServices, 'flow' | 'health'> {
@@ -144,6 +147,7 @@ export function createOverviews(
   const health = createHealthService({
     ...sources,
     services,
+    zooKeeper,
     hasSamples: isCommand !== true,
     readLag: (connectionId, signal) => services().history.verdicts({ connectionId }, { signal }),
     maskingFor: (id) => connections.maskingFor(id),

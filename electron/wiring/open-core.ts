@@ -23,6 +23,7 @@ import type { Platform } from '../platform/platform.ts'
 import { ActivityLog } from '../services/activity/activity.ts'
 import { ActivityInbox } from '../services/activity/activity-inbox.ts'
 import { Connections } from '../services/connections/connections-service.ts'
+import { ZooKeeperOutages } from '../services/health/zookeeper-outages.ts'
 import { JobManager } from '../services/jobs/jobs.ts'
 import { ClusterHost, type ClusterHostOptions } from '../services/local-cluster/cluster-host.ts'
 import { openDefaultSettings } from '../services/local-cluster/cluster-settings.ts'
@@ -138,7 +139,9 @@ async function openStores({ platform, logger, clock, resources, isCommand = fals
   resources.defer(async () => {
     await activity.close()
   })
-  return { settings, profiles, secrets, workspace, database, activity }
+  const { dataDirectory } = platform
+  const zooKeeper = new ZooKeeperOutages({ dataDirectory, clock, logger: logger.child('health') })
+  return { settings, profiles, secrets, workspace, database, activity, zooKeeper }
 }
 
 interface HostParts extends Stores {
@@ -259,6 +262,7 @@ function createConnections(
   const { settings, profiles, secrets, activity, keptBatches } = stores
   const connections = new Connections({
     keptBatches,
+    watchBrokers: (states) => stores.zooKeeper.watch(states),
     profiles,
     secrets,
     runtime: systemRuntime,

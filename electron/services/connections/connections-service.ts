@@ -281,6 +281,7 @@ export class Connections implements ClusterAccess {
     const known = this.#traffic.get(id)
     if (known !== undefined) return known
     const traffic = new RemoteTraffic(this.#options.runtime.clock)
+    this.#options.watchBrokers?.(traffic.link.brokers)
     traffic.link.brokers.onChange(() => this.#health.noteBrokerChange(id))
     this.#traffic.set(id, traffic)
     return traffic

@@ -4,7 +4,8 @@ import { KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
-import { type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
+import { describeKafkaLack } from '#broker/client/abilities'
+import { advice, type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/health'
 import { REASSIGNMENT_ID } from '#contract/logic/health/attention'
 import { plural } from '#contract/logic/text/format-number'
@@ -158,5 +159,7 @@ export async function findUnchecked(client: ClusterView, signal: AbortSignal): P
         { subject: 'sizes' },
       ),
     )
+  else if (!(await client.hasAbility('diskSizes', { signal })))
+    caveats.push(advice(`Disks were not checked: ${describeKafkaLack('diskSizes')}.`, 'unsupported'))
   return { items: [], caveats }
 }

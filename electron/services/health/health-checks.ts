@@ -29,6 +29,7 @@ import {
   findUnwritablePartitions,
 } from './cluster-checks.ts'
 import { findGroupProblems } from './group-checks.ts'
+import type { ZooKeeperOutages } from './zookeeper-outages.ts'
 
 export interface HealthSources extends ServiceSources {
   readonly clock: Clock
@@ -36,6 +37,7 @@ export interface HealthSources extends ServiceSources {
   /** False in a command that runs without the app. */
   readonly hasSamples: boolean
 
+  readonly zooKeeper: Pick<ZooKeeperOutages, 'findProblems' | 'protect'>
   readonly findLab: (id: ConnectionId) => ReachableLab | null
   readonly readTraffic: (id: ConnectionId, signal: AbortSignal) => Promise<Traffic>
   readonly readBalanceRun: (id: ConnectionId, signal: AbortSignal) => Promise<BalanceRun | null>
@@ -75,6 +77,9 @@ export const HEALTH_CHECKS: Readonly<
   }),
   Alerts: ({ connectionId, listAlertGaps }) => ({ items: [], caveats: listAlertGaps(connectionId) }),
   Controllers: checkControllers,
+  'ZooKeeper connections': async ({ access, connectionId, zooKeeper, signal }) => ({
+    items: isLocalId(connectionId) ? [] : await zooKeeper.findProblems(access.client(connectionId), signal),
+  }),
   'In-sync replicas': askCluster(findUnwritablePartitions),
   Reassignments: askCluster(findReassignments),
   'Streams and share groups': askCluster(findGroupProblems),
@@ -91,6 +96,7 @@ export const HEALTH_CHECKS: Readonly<
 export const BROKER_CHECKS: ReadonlySet<string> = new Set([
   'Rights',
   'Controllers',
+  'ZooKeeper connections',
   'In-sync replicas',
   'Reassignments',
   'Streams and share groups',

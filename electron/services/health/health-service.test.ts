@@ -16,6 +16,7 @@ it.each([
     signal,
     clock: new ManualClock(),
     services: () => ({ brokers: { summary: () => Promise.reject(new Error('Not needed.')) } }),
+    zooKeeper: { protect: (_: unknown, run: () => unknown) => run() },
     listSamples: () => [],
     listUnsampledGroups: () => reasons.map((reason) => incomplete('unreadable', reason)),
     readLag: async () => {

@@ -54,7 +54,7 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
     items: results.flatMap(({ items }) => items).map((item) => ({ ...item, since: null })),
     caveats: results.flatMap(({ caveats = [] }) => caveats),
   })
-  return {
+  const service: AppServices['health'] = {
     services: async ({ connectionId, isBrief = false }) => {
       const round = dependencies.access.peek(connectionId)?.roundNumber
       const skipsBrokers = isBrief && !isLocalId(connectionId)
@@ -107,6 +107,14 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
         ],
       }
     },
+  }
+  return {
+    ...service,
+    check: (input, context) =>
+      dependencies.zooKeeper.protect(
+        () => dependencies.access.client(input.connectionId),
+        () => service.check(input, context),
+      ),
   }
 }
 
