@@ -125,6 +125,10 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...services('connections/kubernetes'),
     ],
   },
+  'older-kafka': {
+    files: wire('older-kafka'),
+    guards: ['broker/client/', ...services('brokers', 'health', 'shared/cluster', 'shared/offsets')],
+  },
   networks: {
     files: wire('bad-input', 'containers', 'kerberos', 'security'),
     guards: ['broker/net/', 'broker/ports/', 'broker/security/'],

@@ -64,7 +64,8 @@ export async function countRequests(size: ClusterSize): Promise<Map<string, Requ
   return countsByJob
 }
 
-async function runJob({ call, expected, stdin, saveAs }: Job, folder: string): Promise<void> {
+/** Rejects if the job fails, or if its output is wrong. */
+export async function runJob({ call, expected, stdin, saveAs }: Job, folder: string): Promise<void> {
   using _stdin = stdin === undefined ? null : replaceStdin(fs.readFileSync(path.join(folder, stdin)))
   const { exitCode, stdout, stderr } =
     'tool' in call ? await callTool(call, folder) : await runInProcess(toArguments(call, folder))
@@ -82,7 +83,7 @@ function replaceStdin(bytes: Buffer): Disposable {
   return { [Symbol.dispose]: () => void Object.defineProperty(process, 'stdin', original) }
 }
 
-async function callTool(
+export async function callTool(
   { tool: name, input }: { readonly tool: string; readonly input: object },
   folder: string,
 ) {

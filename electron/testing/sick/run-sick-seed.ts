@@ -1,9 +1,10 @@
 /** Runs all jobs on a healthy simulated cluster, and again with one fault, each on a laptop of its own. */
 import { describeError } from '#broker/base/logger'
 import { World } from '#broker/testing/simulation/world/world'
-import { type Laptop, SickCluster, TOPIC } from './sick-cluster.ts'
+import { type Laptop, SickCluster } from './sick-cluster.ts'
 import { FAULTS, type SickFault } from './sick-faults.ts'
 import { JOBS, type Job, READ_JOBS, type Situation } from './sick-jobs.ts'
+import { TOPIC } from './sick-topic.ts'
 
 /** The goals, for a Loupe that meets the fault and for one that knows it. */
 const MAX_DELAY_MS = { first: 5_000, again: 1_000 }
@@ -47,7 +48,7 @@ async function compare(sick: SickCluster, prepareFault: () => Promise<SickFault>
   const jobs = Object.entries(JOBS)
   const healthy = {
     ...describeSituation(sick, { brokerIds: [] }),
-    truth: await sick.readTruth(),
+    truth: await sick.topic.readTruth(),
     isCertain: true,
   }
   const baselines = await Promise.all(
@@ -60,8 +61,8 @@ async function compare(sick: SickCluster, prepareFault: () => Promise<SickFault>
   )
   const fault = await prepareFault()
   // The followers learn the high watermark of this write only later.
-  if (dice.chance(0.5)) await sick.write(1)
-  const truth = await sick.readTruth()
+  if (dice.chance(0.5)) await sick.topic.write(1)
+  const truth = await sick.topic.readTruth()
   const situation = { ...describeSituation(sick, fault), truth }
   const faultAtMs = dice.chance(0.5) ? 0 : 1_000
   director.after(faultAtMs, () => fault.begin())
@@ -106,7 +107,9 @@ async function compare(sick: SickCluster, prepareFault: () => Promise<SickFault>
 function describeSituation(sick: SickCluster, fault: Omit<SickFault, 'begin'>) {
   const { brokerIds, staleIds = [], lacksController = false } = fault
   const partitions = sick.cluster.image.topics.get(TOPIC)?.partitions ?? []
-  const bypassed = sick.partitions.filter((index) => brokerIds.includes(partitions[index]?.leaderId ?? -1))
+  const bypassed = sick.topic.partitions.filter((index) =>
+    brokerIds.includes(partitions[index]?.leaderId ?? -1),
+  )
   const isUsable = (id: number) => !brokerIds.includes(id) && !staleIds.includes(id)
   const lostPartitions = bypassed.filter((index) => !partitions[index]?.inSyncReplicas.some(isUsable))
   return { silentIds: brokerIds, bypassedPartitions: bypassed, lostPartitions, lacksController }

@@ -1,5 +1,5 @@
 /** A simulated cluster of 3 to 60 real brokers with records, transactions and groups, and laptops that are 80 ms away from it. */
-import { KafkaClient, type SentRecord } from '#broker'
+import { KafkaClient } from '#broker'
 import { delay } from '#broker/base/clock'
 import { type Network, NetworkError, type NetworkErrorCode } from '#broker/base/network'
 import { throwFirstError } from '#broker/client/failures'
@@ -10,10 +10,8 @@ import type { SimulatedProcess } from '#broker/testing/simulation/world/simulate
 import type { World } from '#broker/testing/simulation/world/world'
 import { ClusterView } from '../../services/shared/cluster/cluster-view.ts'
 import { Link } from '../../services/shared/cluster/link.ts'
+import { SickTopic, TOPIC } from './sick-topic.ts'
 
-export const TOPIC = 'prod.eu-west-1.checkout.customer-order-placed.v1'
-export const GROUP_IDS = Array.from({ length: 6 }, (_, index) => `prod.billing-service.listener-${index}`)
-export const COMMITTED_OFFSET = 2
 const ONE_WAY_MS = 40
 
 /** Kafka's own timeouts, so that a frozen broker stays a leader for nine seconds. */
@@ -39,35 +37,30 @@ export interface Laptop {
   close(): void
 }
 
-export type Truth = Awaited<ReturnType<SickCluster['readTruth']>>
-
 export const isLaptop = (host: string) => host.startsWith('laptop')
 
 export class SickCluster {
   readonly world: World
   readonly cluster: SimulatedCluster
   readonly replicationFactor: number
-  readonly partitionCount: number
-  /** It is beside the brokers, so no fault of a laptop affects it. */
-  readonly operator: KafkaClient
+  readonly topic: SickTopic
   /** Why laptops cannot connect to a host. */
   readonly connectErrors = new Map<string, NetworkErrorCode>()
-  readonly #committedRecords: SentRecord[] = []
   #laptopCount = 0
-  #recordCount = 0
 
   constructor(world: World, brokerCount: number) {
     const { dice, network, director } = world
     this.world = world
     this.replicationFactor = dice.pick([1, 2, 3, 3, 3])
-    this.partitionCount = brokerCount + dice.below(4)
+    const partitionCount = brokerCount + dice.below(4)
     const scenario = { ...chooseScenario(dice), brokerCount, controllerCount: 1, isCombined: false }
     this.cluster = new SimulatedCluster(world, { ...scenario, storage: 'keep' }, CONFIGS)
-    this.operator = new KafkaClient({
+    const operator = new KafkaClient({
       bootstrapServers: this.#addresses,
       clientId: 'operator',
       runtime: { clock: director, random: dice.fork(), network: network.viewOf(director) },
     })
+    this.topic = new SickTopic(operator, partitionCount)
     network.addFault({ affects: (from, to) => isLaptop(from) || isLaptop(to), delayMs: () => ONE_WAY_MS })
   }
 
@@ -86,81 +79,21 @@ export class SickCluster {
 
   /** Leaves a committed, an aborted and sometimes an open transaction in each partition. */
   async start(): Promise<void> {
-    const { cluster, operator, world } = this
+    const { cluster, topic, world } = this
     for (const node of cluster.nodes) node.start()
     await cluster.eventually('the cluster starts', () => findUnhealthyPart(cluster))
-    const assignments = this.partitions.map((partition) => ({
+    const assignments = topic.partitions.map((partition) => ({
       partition,
       brokerIds: this.replicasOf(partition),
     }))
     throwFirstError(
-      await operator.admin.createTopics([
+      await topic.operator.admin.createTopics([
         { name: TOPIC, partitionCount: -1, replicationFactor: -1, assignments },
       ]),
     )
     await cluster.eventually('the topic has its replicas', () => findUnhealthyPart(cluster))
-    await this.write(3)
-    const producer = operator.transactionalProducer({
-      transactionalId: 'checkout',
-      transactionTimeoutMs: 600_000,
-    })
-    await producer.init()
-    for (const ending of ['commit', 'abort', ...(world.dice.chance(0.3) ? [null] : [])] as const) {
-      await producer.begin()
-      const sent = await Promise.all(
-        this.partitions.map((partition) => producer.send(this.#createRecord(partition))),
-      )
-      if (ending === 'commit') this.#committedRecords.push(...sent)
-      if (ending !== null) await producer[ending]()
-    }
-    const offsets = this.partitions.map((partition) => ({
-      topic: TOPIC,
-      partition,
-      offset: COMMITTED_OFFSET,
-    }))
-    for (const groupId of GROUP_IDS) throwFirstError(await operator.admin.alterGroupOffsets(groupId, offsets))
+    await topic.fill(() => world.dice.chance(0.3))
     await cluster.eventually('all replicas are in sync', () => findUnhealthyPart(cluster))
-  }
-
-  get partitions(): number[] {
-    return Array.from({ length: this.partitionCount }, (_, partition) => partition)
-  }
-
-  /** Writes `count` records to each partition, and waits for all in-sync replicas. */
-  async write(count: number): Promise<void> {
-    const producer = this.operator.producer({ lingerMs: 0 })
-    const records = this.partitions.flatMap((partition) =>
-      Array.from({ length: count }, () => this.#createRecord(partition)),
-    )
-    this.#committedRecords.push(...(await Promise.all(records.map((record) => producer.send(record)))))
-    await producer.close()
-  }
-
-  #createRecord(partition: number) {
-    this.#recordCount += 1
-    const value = Buffer.from(JSON.stringify({ total: this.#recordCount }))
-    return { topic: TOPIC, partition, key: Buffer.from(`order-${this.#recordCount}`), value }
-  }
-
-  /** Returns the acknowledged records that a committed read must find, and what the leaders say. */
-  async readTruth() {
-    const { operator } = this
-    const listEnds = async (isolation: 'readCommitted' | 'readUncommitted') => {
-      const queries = this.partitions.map((partition) => ({ topic: TOPIC, partition, timestampMs: -1 }))
-      return throwFirstError(await operator.admin.listOffsets(queries, { isolation })).map(
-        ({ offset }) => offset,
-      )
-    }
-    const [endOffsets, stableOffsets] = await Promise.all([
-      listEnds('readUncommitted'),
-      listEnds('readCommitted'),
-    ])
-    const places = this.#committedRecords.filter(
-      ({ partition, offset }) => offset < (stableOffsets[partition] ?? 0),
-    )
-    const descriptions = await operator.admin.describeGroups(GROUP_IDS)
-    const coordinatorIds = new Map(descriptions.map(({ groupId, coordinatorId }) => [groupId, coordinatorId]))
-    return { endOffsets, places, coordinatorIds }
   }
 
   /** Starts a Loupe that knows nothing about the cluster. Its threads exchange their findings as the app's do. */

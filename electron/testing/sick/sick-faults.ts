@@ -2,7 +2,8 @@
 import { KafkaClient } from '#broker'
 import type { NetworkErrorCode } from '#broker/base/network'
 import { BROKER_PORT } from '#broker/testing/simulation/scenario'
-import { isLaptop, type SickCluster, TOPIC } from './sick-cluster.ts'
+import { isLaptop, type SickCluster } from './sick-cluster.ts'
+import { TOPIC } from './sick-topic.ts'
 
 export interface SickFault {
   /** The brokers that do not answer the laptop. */
@@ -114,7 +115,7 @@ export const FAULTS = {
     const [, followerId] = sick.replicasOf(brokerId - 1)
     if (followerId === undefined) return dropPackets(sick, [brokerId])
     cutOff(sick, followerId, false)
-    await sick.write(2)
+    await sick.topic.write(2)
     return { ...dropPackets(sick, [brokerId]), staleIds: [followerId] }
   },
   // A former leader has records that were never committed. It truncates them while the new leader is silent.
@@ -147,7 +148,7 @@ export const FAULTS = {
         ? undefined
         : 'old metadata',
     )
-    await sick.write(1)
+    await sick.topic.write(1)
     return { ...dropPackets(sick, [findPartition(sick, partition)?.leaderId ?? 0]), staleIds: [brokerId] }
   },
 } as const satisfies Record<string, CreateFault>

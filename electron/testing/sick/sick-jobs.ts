@@ -1,5 +1,8 @@
 /** Everyday jobs on Loupe's real services. Each compares its result with the truth, and rejects if it is silently wrong. */
 import assert from 'node:assert/strict'
+import type { KafkaClient } from '#broker'
+import type { Clock } from '#broker/base/clock'
+import type { Random } from '#broker/base/random'
 import type { ScanEvent, ScanInput } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
 import { createBrokersService } from '../../services/brokers/brokers-service.ts'
@@ -10,13 +13,21 @@ import { readOffsetsSnapshot } from '../../services/history/read-snapshot.ts'
 import { computeSamples } from '../../services/history/snapshot-samples.ts'
 import { createRecordsService } from '../../services/messages/records-service.ts'
 import type { ClusterAccess } from '../../services/shared/cluster/cluster-access.ts'
+import type { ClusterView } from '../../services/shared/cluster/cluster-view.ts'
 import { OFFSETS_TOPIC } from '../../services/shared/cluster/missing-coordinators.ts'
 import { readStartAndEndOffsets } from '../../services/shared/offsets/read-offsets.ts'
 import { ProduceRateTracker, readTopicStats } from '../../services/topics/topic-stats.ts'
-import { COMMITTED_OFFSET, GROUP_IDS, type Laptop, TOPIC, type Truth } from './sick-cluster.ts'
+import { COMMITTED_OFFSET, GROUP_IDS, TOPIC, type Truth } from './sick-topic.ts'
 
 const connectionId = ConnectionId.parse('simulated')
 const address = { bootstrapServers: [], access: null, schemaRegistry: null, linkId: 'simulated' }
+
+/** The main thread and the reader thread of one Loupe. */
+interface Laptop {
+  readonly process: Clock & { readonly dice: { fork(): Random } }
+  readonly view: ClusterView
+  readonly reader: KafkaClient
+}
 
 /** What a job may and must report. */
 export interface Situation {
@@ -150,7 +161,7 @@ export const JOBS = {
       throw error
     })
     if (listing === null) return
-    const groupIds = listing.groups.map(({ groupId }) => groupId)
+    const groupIds = listing.groups.map(({ groupId }) => groupId).filter((id) => GROUP_IDS.includes(id))
     for (const groupId of GROUP_IDS.filter((id) => !groupIds.includes(id)))
       assert(
         isSilent(groupId) &&

@@ -2,8 +2,9 @@ import { expect, it } from 'vitest'
 import { listSeeds } from '#broker/testing/case-counts'
 import { World } from '#broker/testing/simulation/world/world'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { GROUP_IDS, SickCluster, TOPIC } from '../../../testing/sick/sick-cluster.ts'
+import { SickCluster } from '../../../testing/sick/sick-cluster.ts'
 import { FAULTS } from '../../../testing/sick/sick-faults.ts'
+import { GROUP_IDS, TOPIC } from '../../../testing/sick/sick-topic.ts'
 import { readLoggedGroups } from './logged-groups.ts'
 
 const toText = (rows: readonly { partition: number; offset: unknown }[] = []) =>
@@ -18,14 +19,14 @@ it.each(listSeeds(3))(
     const world = new World(seed)
     const { dice, director } = world
     const sick = new SickCluster(world, 3)
-    const { admin } = sick.operator
+    const { admin } = sick.topic.operator
     const rounds: { found: string[]; truth: string[] }[] = []
     let isDone = false
     director.spawn(async () => {
       await sick.start()
       director.every(4, () => {})
-      const silentId = (await sick.readTruth()).coordinatorIds.get(GROUP_IDS[0] ?? '') ?? -1
-      const producer = sick.operator.transactionalProducer({ transactionalId: 'billing' })
+      const silentId = (await sick.topic.readTruth()).coordinatorIds.get(GROUP_IDS[0] ?? '') ?? -1
+      const producer = sick.topic.operator.transactionalProducer({ transactionalId: 'billing' })
       await producer.init()
       FAULTS['dropped packets'](sick, silentId).begin()
       const laptop = sick.openLaptop()
@@ -35,7 +36,7 @@ it.each(listSeeds(3))(
         // The first round writes more than the first fetch covers.
         for (let count = round === 0 ? 500 : 10; count > 0; count--) {
           const groupId = round === 0 && count > 20 ? (GROUP_IDS[0] ?? '') : dice.pick(GROUP_IDS)
-          const offsets = sick.partitions
+          const offsets = sick.topic.partitions
             .filter(() => dice.chance(0.6))
             .map((partition) => ({ topic: TOPIC, partition, offset: dice.below(1_000) }))
           const kind = count > 20 ? 'plain' : dice.pick(['plain', 'commit', 'abort', 'delete'] as const)
@@ -58,7 +59,7 @@ it.each(listSeeds(3))(
           clock: process,
           signal: new AbortController().signal,
         })
-        const { coordinatorIds } = await sick.readTruth()
+        const { coordinatorIds } = await sick.topic.readTruth()
         const truth = await admin.listGroupOffsets(
           GROUP_IDS.filter((id) => coordinatorIds.get(id) === silentId),
         )
