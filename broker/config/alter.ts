@@ -57,6 +57,14 @@ export function applyOperations(
   const newOverrides = new Map(currentOverrides)
   // Kafka's controller knows the types of only topic and broker configs.
   const listCatalogue = scope === 'topic' || isBrokerScope(scope) ? catalogueForScope(scope) : null
+  const unknown = operations.find(
+    ({ operation }) => !Object.values<number>(CONFIG_OPERATIONS).includes(operation),
+  )
+  if (unknown !== undefined)
+    throw new KafkaError(
+      'INVALID_REQUEST',
+      `Unknown config operation ${unknown.operation} for ${unknown.name}`,
+    )
   for (const change of operations) {
     const { name } = change
     if (change.operation === CONFIG_OPERATIONS.DELETE) newOverrides.delete(name)
@@ -201,28 +209,20 @@ function applyOperation(
 ): string {
   const { name, operation, value } = change
   if (value === null) throw new KafkaError('INVALID_REQUEST', `Null value not supported for config ${name}`)
-  switch (operation) {
-    case CONFIG_OPERATIONS.SET:
-      return value
-    case CONFIG_OPERATIONS.APPEND:
-    case CONFIG_OPERATIONS.SUBTRACT: {
-      checkConfigLength(name, value)
-      const isAppend = operation === CONFIG_OPERATIONS.APPEND
-      if (definition?.type !== 'LIST') {
-        throw invalidConfigError(
-          `Can't ${isAppend ? 'APPEND' : 'SUBTRACT'} to config ${name}: it is not a LIST of a topic or a broker`,
-        )
-      }
-      const items = (currentValue ?? definition.default ?? '').split(',').filter((item) => item !== '')
-      for (const item of splitAsJava(value, ',')) {
-        if (isAppend && !items.includes(item)) items.push(item)
-        if (!isAppend && items.includes(item)) items.splice(items.indexOf(item), 1)
-      }
-      return items.join(',')
-    }
-    default:
-      throw new KafkaError('INVALID_REQUEST', `Unknown config operation ${operation} for ${name}`)
+  if (operation === CONFIG_OPERATIONS.SET) return value
+  checkConfigLength(name, value)
+  const isAppend = operation === CONFIG_OPERATIONS.APPEND
+  if (definition?.type !== 'LIST') {
+    throw invalidConfigError(
+      `Can't ${isAppend ? 'APPEND' : 'SUBTRACT'} to config ${name}: it is not a LIST of a topic or a broker`,
+    )
   }
+  const items = (currentValue ?? definition.default ?? '').split(',').filter((item) => item !== '')
+  for (const item of splitAsJava(value, ',')) {
+    if (isAppend && !items.includes(item)) items.push(item)
+    if (!isAppend && items.includes(item)) items.splice(items.indexOf(item), 1)
+  }
+  return items.join(',')
 }
 
 function findProblems(

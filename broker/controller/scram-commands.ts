@@ -28,6 +28,9 @@ export function alterScramCredentials(
     })),
   ]
   const records: MetadataRecord[] = []
+  const emptyUsers = new Set(
+    upsertions.flatMap(({ name, saltedPassword }) => (saltedPassword.length === 0 ? name : [])),
+  )
   const changesByUser = Map.groupBy(changes, ({ user }) => user)
   const response = [...changesByUser].map(([user, userChanges]) => {
     try {
@@ -39,6 +42,9 @@ export function alterScramCredentials(
           'A user credential cannot be altered twice in the same request',
         )
       }
+      // Kafka fails at an empty password only when it derives the keys, which is after the repetition.
+      if (emptyUsers.has(user))
+        throw new KafkaError('UNACCEPTABLE_CREDENTIAL', 'The salted password is empty')
       records.push(...userRecords)
       return { user, errorCode: 0, errorMessage: null }
     } catch (error) {
@@ -68,8 +74,6 @@ function buildUpsertionRecord(upsertion: CredentialChanges['upsertions'][number]
   if (iterations < SCRAM_ITERATIONS.min) throw new KafkaError('UNACCEPTABLE_CREDENTIAL', 'Too few iterations')
   if (iterations > SCRAM_ITERATIONS.max)
     throw new KafkaError('UNACCEPTABLE_CREDENTIAL', 'Too many iterations')
-  if (saltedPassword.length === 0)
-    throw new KafkaError('UNACCEPTABLE_CREDENTIAL', 'The salted password is empty')
   return {
     type: 'UserScramCredentialRecord',
     name,

@@ -154,6 +154,14 @@ describe('a broker without security', () => {
       { version: 0 },
     )
     expect(getErrorNames(alterResponse.results)).toEqual(['RESOURCE_NOT_FOUND', 'NONE'])
+    const empty = { name: 'c', mechanism: 1, ...secret, saltedPassword: Buffer.alloc(0) }
+    const upsertions = [empty, { ...empty, name: 'd' }, { ...empty, name: 'd', mechanism: 2 }]
+    const refusals = await cluster.call(
+      alterUserScramCredentials,
+      { deletions: [], upsertions },
+      { version: 0 },
+    )
+    expect(getErrorNames(refusals.results)).toEqual(['UNACCEPTABLE_CREDENTIAL', 'DUPLICATE_RESOURCE'])
     const describeAll = () => cluster.call(describeUserScramCredentials, { users: null }, { version: 0 })
     await cluster.until(async () => (await describeAll()).results.length > 0)
     expect((await describeAll()).results).toMatchObject([

@@ -137,7 +137,11 @@ export class ProducerStates {
       if (batch.producerEpoch < entry.epoch) throw staleEpochError(batch, entry)
       if (entry.currentTransactionFirstOffset >= 0) {
         if (batch.producerEpoch === entry.epoch) return null
-        if (options.bumpsEpoch) throw new KafkaError('CONCURRENT_TRANSACTIONS')
+        if (options.bumpsEpoch) {
+          // As in Kafka, no later batch may overtake this one.
+          this.#verifications.begin(batch, options)
+          throw new KafkaError('CONCURRENT_TRANSACTIONS')
+        }
       }
     }
     return this.#verifications.begin(batch, options)

@@ -88,6 +88,13 @@ describe('VerificationStates', () => {
     expect(thrownErrorName(() => beginVerification(log, 0))).toBe('INVALID_PRODUCER_EPOCH')
   })
 
+  it('lets no batch overtake one that has arrived before the marker of the previous transaction', () => {
+    const { log } = openTestLog()
+    appendBatch(log, 0, 0)
+    expect(thrownErrorName(() => beginVerification(log, 1))).toBe('CONCURRENT_TRANSACTIONS')
+    expect(thrownErrorName(() => appendBatch(log, 0, 1))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+  })
+
   it('evicts the oldest verification when `MAX_VERIFICATIONS` is reached, and removes expired verifications', () => {
     const states = new VerificationStates()
     const options = { bumpsEpoch: true, nowMs: NOW_MS }

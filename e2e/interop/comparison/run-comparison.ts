@@ -81,7 +81,7 @@ export async function runComparison(options: ComparisonOptions): Promise<Report>
 /** Creates the internal topics, and waits for their coordinators. */
 async function prepare(listeners: Listeners, label: string): Promise<Side> {
   const peer = new Peer(listeners)
-  const s = new Sequence(peer, `${NAME_START}${label}-`, { group: 1, transaction: 1 })
+  const s = new Sequence(peer, `${NAME_START}${label}-`, { group: 1, transaction: 1, sharedCommit: {} })
   await s.settle('anonymous') // the brokers must know the users
   const { name, topicId } = await createTopic(s, 'first')
   const find = async (keyType: number, key: string) => {
@@ -94,9 +94,10 @@ async function prepare(listeners: Listeners, label: string): Promise<Side> {
     await find(1, name),
     await find(2, `${name}:${topicId}:0`),
   ]
+  const sharedCommit = { topics: [{ topicId, partitions: [{ committedOffset: 0 }] }] }
   const requests = [
     // All sequences share the group with the empty id, so it exists from the start.
-    [offsetCommit, group, { topics: [{ topicId, partitions: [{ committedOffset: 0 }] }] }],
+    [offsetCommit, group, sharedCommit],
     [initProducerId, transaction, { transactionalId: name, transactionTimeoutMs: 1_000 }],
     [
       readShareGroupStateSummary,
@@ -111,7 +112,7 @@ async function prepare(listeners: Listeners, label: string): Promise<Side> {
       async () => listErrors(await s.call<unknown>(api, request, { brokerId })).length === 0,
     )
   peer.close()
-  return { listeners, coordinators: { group, transaction } }
+  return { listeners, coordinators: { group, transaction, sharedCommit } }
 }
 
 /** Returns the normalized transcript. If the sequence cannot continue, its last exchange contains the reason. */

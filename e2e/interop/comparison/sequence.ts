@@ -10,6 +10,7 @@ import type { AnyApiCodec, ApiCodec } from '#broker/wire/codec'
 import { createAcls } from '#broker/wire/generated/create-acls'
 import { deleteAcls } from '#broker/wire/generated/delete-acls'
 import { describeAcls } from '#broker/wire/generated/describe-acls'
+import { offsetCommit } from '#broker/wire/generated/offset-commit'
 import { errorCode } from '#broker/wire/kafka-error'
 import { loadApis } from '#broker/wire/testing/load-schemas'
 import { listErrors } from './normalize.ts'
@@ -50,6 +51,8 @@ export type Theme = (sequence: Sequence) => Promise<readonly Action[]>
 
 /** The broker that leads the only partition of each internal topic. */
 export interface Coordinators {
+  /** An OffsetCommit for the group that all sequences share. */
+  readonly sharedCommit: Message
   readonly group: number
   readonly transaction: number
 }
@@ -155,6 +158,9 @@ export class Sequence {
     this.transcript.push(exchange)
     const response = await this.#send(api, request, { ...options, version, user })
     exchange.response = response
+    // Kafka shows the group that such a commit has created only after its coordinator's next write.
+    if (listErrors(response).includes(errorCode('OFFSET_METADATA_TOO_LARGE')))
+      await this.call(offsetCommit, this.coordinators.sharedCommit)
     // The request is complete, and the codec has decoded the response.
     return { request: request as Request, response: 'failure' in response ? null : (response as Response) }
   }
