@@ -1,6 +1,12 @@
 /** The most used parts of the broker, as `#broker`. Import other files by their path. The released API is `library.ts`. */
 
-export { KAFKA_RELEASES, type KafkaRelease, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
+export {
+  answersRemovedVersions,
+  KAFKA_RELEASES,
+  type KafkaRelease,
+  NEWEST_RELEASE,
+  parseRelease,
+} from './base/kafka-releases.ts'
 export * from './client/index.ts'
 export { describeLeftOutBrokers } from './cluster/broker-ids.ts'
 export { MAX_DISK_LATENCY_MS, MAX_RACK_DELAY_MS } from './cluster/cluster-faults.ts'

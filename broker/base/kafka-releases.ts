@@ -146,6 +146,11 @@ export function parseRelease(text: string): KafkaRelease | null {
   return KAFKA_RELEASES.find((release) => release === name) ?? null
 }
 
+/** True if the release answers the versions that Kafka 4.0 has removed (KIP-896). */
+export function answersRemovedVersions(release: KafkaRelease): boolean {
+  return release < '4.0'
+}
+
 /** The version range of one API. */
 export interface VersionRange {
   readonly min: number

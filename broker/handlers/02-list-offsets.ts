@@ -27,8 +27,8 @@ const NOT_FOUND = -1
 
 /** First version that supports each special timestamp. */
 const FIRST_VERSION_BY_SPECIAL_TIMESTAMP: ReadonlyMap<Int64, number> = new Map([
-  [LATEST_TIMESTAMP, 1],
-  [EARLIEST_TIMESTAMP, 1],
+  [LATEST_TIMESTAMP, 0],
+  [EARLIEST_TIMESTAMP, 0],
   [MAX_TIMESTAMP, 7],
   [EARLIEST_LOCAL_TIMESTAMP, 8],
   [LATEST_TIERED_TIMESTAMP, 9],
@@ -117,7 +117,7 @@ async function findOffset(
     readonly clientId: string | null
   },
 ) {
-  const { partitionIndex, timestamp, currentLeaderEpoch } = query.partition
+  const { partitionIndex, timestamp, currentLeaderEpoch, maxNumOffsets } = query.partition
   try {
     if (
       timestamp < 0 &&
@@ -133,6 +133,7 @@ async function findOffset(
     return {
       partitionIndex,
       errorCode: 0,
+      ...(query.version === 0 && { oldStyleOffsets: match && maxNumOffsets > 0 ? [match.offset] : [] }),
       timestamp: match?.timestampMs ?? NOT_FOUND,
       offset: match?.offset ?? NOT_FOUND,
       leaderEpoch: match?.leaderEpoch ?? NOT_FOUND,

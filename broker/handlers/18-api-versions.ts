@@ -7,7 +7,7 @@ import {
   apiVersions,
 } from '../wire/generated/api-versions.ts'
 import { errorCode } from '../wire/kafka-error.ts'
-import type { HandlerTable, RequestContext } from './handler.ts'
+import { answeredVersions, type HandlerTable, type RequestContext } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 
 /** First version in which the client sends the name of its software. */
@@ -91,8 +91,9 @@ export function advertisedApiVersions(
   release: KafkaRelease,
 ): { apiKey: number; minVersion: number; maxVersion: number }[] {
   return [...handlers.values()]
-    .flatMap(({ api, versions }) => {
-      const range = advertisedVersions(release, api.key, versions)
+    .flatMap((handler) => {
+      const { api } = handler
+      const range = advertisedVersions(release, api.key, answeredVersions(handler, release))
       return range === null ? [] : [{ apiKey: api.key, minVersion: range.min, maxVersion: range.max }]
     })
     .sort((a, b) => a.apiKey - b.apiKey)

@@ -28,11 +28,28 @@ export interface DifferenceMatcher {
 export const DIFFERENCES: readonly Difference[] = [
   {
     apiKey: null,
-    text: 'For some invalid requests, Kafka returns UNKNOWN_SERVER_ERROR or closes the connection. Loupe returns an error that names the cause, or treats a negative size limit of a fetch as 0.',
+    text: 'For some invalid requests, Kafka returns UNKNOWN_SERVER_ERROR, closes the connection or never responds. Loupe returns an error that names the cause, or treats a negative size limit of a fetch as 0.',
     matchers: [
       { api: /^Fetch$/, request: /axBytes":-/, errors: /-1/ },
+      { api: /^Fetch$/, request: /"topic":"","topicId":"zero id"/, errors: /^no response \// },
       // Pattern cost: only the comparison with Apache Kafka runs it, on its own summaries.
       { errors: /(-1|closed).* \/ \d[\d,]*$/ },
+    ],
+  },
+  {
+    apiKey: 8,
+    text: 'A commit creates its group even if all its offsets are refused. Loupe lists that group at once, and Kafka only after the next write of its coordinator.',
+  },
+  {
+    apiKey: 44,
+    text: 'An unknown operation is always INVALID_REQUEST, as in the development version of Kafka. Kafka 4.4 fails with UNKNOWN_SERVER_ERROR, unless its hash table happens to return another invalid change of the resource first.',
+    matchers: [
+      {
+        api: /^IncrementalAlterConfigs$/,
+        request: /"configOperation":(-|[4-9]|\d\d)/,
+        kafka: /^40$/,
+        loupe: /^42$/,
+      },
     ],
   },
   {
@@ -339,7 +356,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: null,
-    text: 'The cluster does not advertise the old API versions that Kafka 4 removed, even with `--kafka-version 3.9` or earlier.',
+    text: 'With `--kafka-version 3.9` or earlier, the cluster answers the API versions that Kafka 4 removed, except those that need the record formats from before Kafka 0.11: Produce before v3, and Fetch before v4. ListOffsets v0 returns at most one offset. OffsetCommit and OffsetFetch v0 use the group coordinator instead of ZooKeeper, and the time in OffsetCommit v1 is ignored.',
   },
   {
     apiKey: null,

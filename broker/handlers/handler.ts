@@ -3,7 +3,7 @@
  * Handlers are stateless. State and algorithms belong in `replication`, `group` and `controller`.
  */
 import type { BufferPool } from '../base/buffer-pool.ts'
-import type { VersionRange } from '../base/kafka-releases.ts'
+import { answersRemovedVersions, type KafkaRelease, type VersionRange } from '../base/kafka-releases.ts'
 import type { AnyApiCodec, ApiCodec } from '../wire/codec.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
 import type { Principal, Session } from './session.ts'
@@ -47,6 +47,11 @@ export interface AnyHandler<Services> {
 
 /** The handlers of one listener by API key. The ApiVersions response is built from this table. */
 export type HandlerTable<Services> = ReadonlyMap<number, AnyHandler<Services>>
+
+/** Returns the versions that a handler answers in a cluster that acts as this release. */
+export function answeredVersions({ api, versions }: AnyHandler<never>, release: KafkaRelease): VersionRange {
+  return api.hasRemovedVersions && answersRemovedVersions(release) ? { ...versions, min: 0 } : versions
+}
 
 /** Returns a function that defines a handler and infers its request and response types from the codec. */
 export function defineHandler<Services>() {

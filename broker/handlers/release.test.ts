@@ -4,6 +4,9 @@ import type { KafkaRelease } from '../base/kafka-releases.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { apiVersions } from '../wire/generated/api-versions.ts'
 import { consumerGroupHeartbeat } from '../wire/generated/consumer-group-heartbeat.ts'
+import { createTopics } from '../wire/generated/create-topics.ts'
+import { describeConfigs } from '../wire/generated/describe-configs.ts'
+import { listOffsets } from '../wire/generated/list-offsets.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
 let cluster: ClusterFixture | null = null
@@ -65,6 +68,41 @@ describe('a cluster that advertises an older release', () => {
     const batch = { records: [{ timestampMs: 1, key: null, value: Buffer.from('v') }] }
     expect(await fixture.produce('orders', batch, { version: 9 })).toMatchObject({ errorCode: 0 })
     expect((await fixture.partition('orders', 0, 1)).isrNodes).toEqual([1, 2])
+  })
+
+  it('answers the versions that Kafka 4 has removed, unless it acts as Kafka 4', async () => {
+    const { fixture, versionRange } = await startAndGetApiVersions('3.9')
+    const oldest = { version: 0 }
+    expect([2, 8, 19, 32].map(versionRange)).toEqual(['0-9', '0-9', '0-7', '0-4'])
+    const configs = [{ name: 'retention.ms', value: '1000' }]
+    const assignments = [{ partitionIndex: 0, brokerIds: [1] }]
+    const topic = { name: 'old', numPartitions: -1, replicationFactor: -1, assignments, configs }
+    expect(await fixture.call(createTopics, { topics: [topic] }, oldest)).toMatchObject({
+      topics: [{ errorCode: 0 }],
+    })
+    await fixture.produce(
+      'old',
+      { records: [{ timestampMs: Date.now(), key: null, value: null }] },
+      { version: 3 },
+    )
+    const partitions = [{ partitionIndex: 0, timestamp: -1 }]
+    expect(
+      await fixture.call(listOffsets, { replicaId: -1, topics: [{ name: 'old', partitions }] }, oldest),
+    ).toMatchObject({
+      topics: [{ partitions: [{ oldStyleOffsets: [1] }] }],
+    })
+    const resource = {
+      resourceType: 2,
+      resourceName: 'old',
+      configurationKeys: ['retention.ms', 'segment.ms'],
+    }
+    const { results } = await fixture.call(describeConfigs, { resources: [resource] }, oldest)
+    expect(results[0]?.configs.flatMap(({ name, isDefault }) => (isDefault ? [] : name))).toEqual([
+      'retention.ms',
+    ])
+    await fixture.stop()
+    const { fixture: newer } = await startAndGetApiVersions('4.0')
+    await expect(newer.call(describeConfigs, { resources: [] }, { version: 0 })).rejects.toThrow()
   })
 
   it('rejects the consumer group protocol (KIP-848) for Kafka 3.9', async () => {

@@ -280,7 +280,10 @@ export class ClientConnection {
     version: number,
     correlationId: number,
   ): Uint8Array[] {
-    assert(version >= api.minVersion, 'the API supports the request version')
+    assert(
+      version >= api.minVersion || api.hasRemovedVersions === true,
+      'the API supports the request version',
+    )
     assert(version <= api.maxVersion, 'the API supports the request version')
     const writer = new Writer()
     encodeRequestHeader(writer, api, { apiVersion: version, correlationId, clientId: this.#clientId })

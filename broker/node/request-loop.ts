@@ -10,7 +10,12 @@ import type { KafkaRelease } from '../base/kafka-releases.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import { fieldsOf } from '../base/objects.ts'
 import { advertisedApiVersions } from '../handlers/18-api-versions.ts'
-import type { AnyHandler, HandlerTable, RequestContext } from '../handlers/handler.ts'
+import {
+  type AnyHandler,
+  answeredVersions,
+  type HandlerTable,
+  type RequestContext,
+} from '../handlers/handler.ts'
 import { Session, type SessionSecurity } from '../handlers/session.ts'
 import type { RequestMetrics } from '../metrics/request-metrics.ts'
 import type { FrameProcessor, Response, ServerConnection } from '../net/server-connection.ts'
@@ -130,7 +135,7 @@ export class RequestLoop<Services> implements FrameProcessor {
     try {
       if (handler === undefined)
         throw new KafkaError('INVALID_REQUEST', `API key ${header.apiKey} is not supported`)
-      const { min, max } = handler.versions
+      const { min, max } = answeredVersions(handler, this.#options.release)
       if (header.apiVersion < min || header.apiVersion > max)
         return this.#respondToUnsupportedVersion(handler, header)
       if (metrics !== undefined)

@@ -38,6 +38,8 @@ export interface ApiCodec<Request, RequestInput, Response, ResponseInput> {
   /** Kafka's name for the API, for example `FindCoordinator`. */
   readonly name: string
   readonly minVersion: number
+  /** True if the codec also has the versions below `minVersion`, which only a cluster that acts as Kafka 3 or 2.8 answers. */
+  readonly hasRemovedVersions?: boolean
   readonly maxVersion: number
   /**
    * The first flexible version. Flexible versions use compact lengths and tagged fields. Infinity if there is

@@ -169,8 +169,9 @@ function withoutTaggedFields(fields: Fields): Fields {
 function versionRangeOf(codec: {
   minVersion: number
   maxVersion: number
+  hasRemovedVersions?: boolean
 }): Pick<MessageType, 'minVersion' | 'maxVersion'> {
-  return { minVersion: codec.minVersion, maxVersion: codec.maxVersion }
+  return { minVersion: codec.hasRemovedVersions ? 0 : codec.minVersion, maxVersion: codec.maxVersion }
 }
 
 function inclusiveRange(min: number, max: number): number[] {

@@ -89,7 +89,10 @@ function apiKeyPrefix(schema: ApiSchema | MessageSchema): string {
 }
 
 function renderApiFile({ schemaPath, fileBaseName, schema }: LoadedSchema<ApiSchema>): GeneratedFile {
-  const versionRanges = { versions: schema.versions, flexible: schema.flexible }
+  const versionRanges = {
+    versions: schema.hasRemovedVersions ? schema.versions.replace(/^\d+/, '0') : schema.versions,
+    flexible: schema.flexible,
+  }
   const request = buildMessageModel({
     ...versionRanges,
     name: `${schema.name}Request`,
@@ -108,7 +111,8 @@ function renderApiFile({ schemaPath, fileBaseName, schema }: LoadedSchema<ApiSch
     `/** ${schema.doc} */`,
     `export const ${toCamelCase(name)}: ApiCodec<${types}> = {`,
     `  key: ${schema.key},`,
-    ...renderCodecProperties(schema.name, request),
+    ...renderCodecProperties(schema, request),
+    ...(schema.hasRemovedVersions ? ['  hasRemovedVersions: true,'] : []),
     '  request: {',
     ...renderMethods(request, '    '),
     '  },',
@@ -127,7 +131,7 @@ function renderMessageFile({ schemaPath, fileBaseName, schema }: LoadedSchema<Me
     `/** ${schema.doc} */`,
     `export const ${toCamelCase(schema.name)}: RecordCodec<${schema.name}, ${schema.name}Input> = {`,
     `  recordType: ${schema.recordType ?? 'null'},`,
-    ...renderCodecProperties(schema.name, model),
+    ...renderCodecProperties(schema, model),
     ...renderMethods(model, '  '),
     '}',
   ].join('\n')
@@ -137,14 +141,14 @@ function renderMessageFile({ schemaPath, fileBaseName, schema }: LoadedSchema<Me
   }
 }
 
-function renderCodecProperties(name: string, model: MessageModel): string[] {
-  const { min, max } = model.root.range
+function renderCodecProperties({ name, versions }: ApiSchema | MessageSchema, model: MessageModel): string[] {
+  const { max } = model.root.range
   const firstFlexibleVersion = Number.isFinite(model.firstFlexibleVersion)
     ? model.firstFlexibleVersion
     : 'Number.POSITIVE_INFINITY'
   return [
     `  name: '${name}',`,
-    `  minVersion: ${min},`,
+    `  minVersion: ${Number.parseInt(versions, 10)},`,
     `  maxVersion: ${max},`,
     `  firstFlexibleVersion: ${firstFlexibleVersion},`,
   ]

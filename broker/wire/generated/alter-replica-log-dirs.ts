@@ -11,23 +11,24 @@ export const alterReplicaLogDirs: ApiCodec<AlterReplicaLogDirsRequest, AlterRepl
   minVersion: 1,
   maxVersion: 2,
   firstFlexibleVersion: 2,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('AlterReplicaLogDirsRequest', version, { min: 1, max: 2 })
+      checkVersion('AlterReplicaLogDirsRequest', version, { min: 0, max: 2 })
       encodeAlterReplicaLogDirsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('AlterReplicaLogDirsRequest', version, { min: 1, max: 2 })
+      checkVersion('AlterReplicaLogDirsRequest', version, { min: 0, max: 2 })
       return decodeAlterReplicaLogDirsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('AlterReplicaLogDirsResponse', version, { min: 1, max: 2 })
+      checkVersion('AlterReplicaLogDirsResponse', version, { min: 0, max: 2 })
       encodeAlterReplicaLogDirsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('AlterReplicaLogDirsResponse', version, { min: 1, max: 2 })
+      checkVersion('AlterReplicaLogDirsResponse', version, { min: 0, max: 2 })
       return decodeAlterReplicaLogDirsResponse(reader, version)
     },
   },

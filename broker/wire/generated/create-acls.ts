@@ -1,6 +1,6 @@
 // Generated from broker/wire/schema/30-create-acls.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { ApiCodec } from '../codec.ts'
-import { checkVersion } from '../codec-support.ts'
+import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
@@ -11,23 +11,24 @@ export const createAcls: ApiCodec<CreateAclsRequest, CreateAclsRequestInput, Cre
   minVersion: 1,
   maxVersion: 3,
   firstFlexibleVersion: 2,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('CreateAclsRequest', version, { min: 1, max: 3 })
+      checkVersion('CreateAclsRequest', version, { min: 0, max: 3 })
       encodeCreateAclsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('CreateAclsRequest', version, { min: 1, max: 3 })
+      checkVersion('CreateAclsRequest', version, { min: 0, max: 3 })
       return decodeCreateAclsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('CreateAclsResponse', version, { min: 1, max: 3 })
+      checkVersion('CreateAclsResponse', version, { min: 0, max: 3 })
       encodeCreateAclsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('CreateAclsResponse', version, { min: 1, max: 3 })
+      checkVersion('CreateAclsResponse', version, { min: 0, max: 3 })
       return decodeCreateAclsResponse(reader, version)
     },
   },
@@ -80,7 +81,9 @@ function encodeCreateAclsRequestCreation(writer: Writer, message: CreateAclsRequ
   if (version >= 2) writer.compactString(resourceName)
   else writer.string(resourceName)
   const resourcePatternType: number = message.resourcePatternType ?? 3
-  writer.int8(resourcePatternType)
+  if (version >= 1) {
+    writer.int8(resourcePatternType)
+  } else if (resourcePatternType !== 3) throw unsupportedField('resourcePatternType', version)
   const principal = message.principal
   if (version >= 2) writer.compactString(principal)
   else writer.string(principal)
@@ -97,7 +100,7 @@ function encodeCreateAclsRequestCreation(writer: Writer, message: CreateAclsRequ
 function decodeCreateAclsRequestCreation(reader: Reader, version: number): CreateAclsRequestCreation {
   const resourceType = reader.int8()
   const resourceName = (version >= 2 ? reader.compactString() : reader.string())
-  const resourcePatternType = reader.int8()
+  const resourcePatternType: number = version >= 1 ? reader.int8() : 3
   const principal = (version >= 2 ? reader.compactString() : reader.string())
   const host = (version >= 2 ? reader.compactString() : reader.string())
   const operation = reader.int8()

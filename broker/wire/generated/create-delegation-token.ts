@@ -12,23 +12,24 @@ export const createDelegationToken: ApiCodec<CreateDelegationTokenRequest, Creat
   minVersion: 1,
   maxVersion: 3,
   firstFlexibleVersion: 2,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('CreateDelegationTokenRequest', version, { min: 1, max: 3 })
+      checkVersion('CreateDelegationTokenRequest', version, { min: 0, max: 3 })
       encodeCreateDelegationTokenRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('CreateDelegationTokenRequest', version, { min: 1, max: 3 })
+      checkVersion('CreateDelegationTokenRequest', version, { min: 0, max: 3 })
       return decodeCreateDelegationTokenRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('CreateDelegationTokenResponse', version, { min: 1, max: 3 })
+      checkVersion('CreateDelegationTokenResponse', version, { min: 0, max: 3 })
       encodeCreateDelegationTokenResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('CreateDelegationTokenResponse', version, { min: 1, max: 3 })
+      checkVersion('CreateDelegationTokenResponse', version, { min: 0, max: 3 })
       return decodeCreateDelegationTokenResponse(reader, version)
     },
   },

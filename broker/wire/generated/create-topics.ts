@@ -1,6 +1,6 @@
 // Generated from broker/wire/schema/19-create-topics.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { ApiCodec } from '../codec.ts'
-import { checkVersion } from '../codec-support.ts'
+import { unsupportedField, checkVersion } from '../codec-support.ts'
 import { type Reader, type Uuid, ZERO_UUID } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
@@ -11,23 +11,24 @@ export const createTopics: ApiCodec<CreateTopicsRequest, CreateTopicsRequestInpu
   minVersion: 2,
   maxVersion: 7,
   firstFlexibleVersion: 5,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('CreateTopicsRequest', version, { min: 2, max: 7 })
+      checkVersion('CreateTopicsRequest', version, { min: 0, max: 7 })
       encodeCreateTopicsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('CreateTopicsRequest', version, { min: 2, max: 7 })
+      checkVersion('CreateTopicsRequest', version, { min: 0, max: 7 })
       return decodeCreateTopicsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('CreateTopicsResponse', version, { min: 2, max: 7 })
+      checkVersion('CreateTopicsResponse', version, { min: 0, max: 7 })
       encodeCreateTopicsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('CreateTopicsResponse', version, { min: 2, max: 7 })
+      checkVersion('CreateTopicsResponse', version, { min: 0, max: 7 })
       return decodeCreateTopicsResponse(reader, version)
     },
   },
@@ -190,7 +191,9 @@ function encodeCreateTopicsRequest(writer: Writer, message: CreateTopicsRequestI
   const timeoutMs: number = message.timeoutMs ?? 60000
   writer.int32(timeoutMs)
   const validateOnly: boolean = message.validateOnly ?? false
-  writer.boolean(validateOnly)
+  if (version >= 1) {
+    writer.boolean(validateOnly)
+  } else if (validateOnly !== false) throw unsupportedField('validateOnly', version)
   if (version >= 5) writer.unsignedVarint(0)
 }
 
@@ -203,7 +206,7 @@ function decodeCreateTopicsRequest(reader: Reader, version: number): CreateTopic
     topics = items
   }
   const timeoutMs = reader.int32()
-  const validateOnly = reader.boolean()
+  const validateOnly: boolean = version >= 1 ? reader.boolean() : false
   if (version >= 5) reader.skipTaggedFields()
   return { topics, timeoutMs, validateOnly }
 }
@@ -311,9 +314,11 @@ function encodeCreateTopicsResponseTopic(writer: Writer, message: CreateTopicsRe
   }
   const errorCode = message.errorCode
   writer.int16(errorCode)
-  const errorMessage: string | null = message.errorMessage === undefined ? null : message.errorMessage
-  if (version >= 5) writer.compactNullableString(errorMessage)
-  else writer.nullableString(errorMessage)
+  if (version >= 1) {
+    const errorMessage: string | null = message.errorMessage === undefined ? null : message.errorMessage
+    if (version >= 5) writer.compactNullableString(errorMessage)
+    else writer.nullableString(errorMessage)
+  }
   if (version >= 5) {
     const numPartitions: number = message.numPartitions ?? -1
     writer.int32(numPartitions)
@@ -343,7 +348,7 @@ function decodeCreateTopicsResponseTopic(reader: Reader, version: number): Creat
   const name = (version >= 5 ? reader.compactString() : reader.string())
   const topicId: Uuid = version === 7 ? reader.uuid() : ZERO_UUID
   const errorCode = reader.int16()
-  const errorMessage = (version >= 5 ? reader.compactNullableString() : reader.nullableString())
+  const errorMessage: string | null = version >= 1 ? (version >= 5 ? reader.compactNullableString() : reader.nullableString()) : null
   const numPartitions: number = version >= 5 ? reader.int32() : -1
   const replicationFactor: number = version >= 5 ? reader.int16() : -1
   let configs: readonly CreateTopicsResponseConfig[] | null = []
@@ -368,8 +373,10 @@ function decodeCreateTopicsResponseTopic(reader: Reader, version: number): Creat
 }
 
 function encodeCreateTopicsResponse(writer: Writer, message: CreateTopicsResponseInput, version: number): void {
-  const throttleTimeMs: number = message.throttleTimeMs ?? 0
-  writer.int32(throttleTimeMs)
+  if (version >= 2) {
+    const throttleTimeMs: number = message.throttleTimeMs ?? 0
+    writer.int32(throttleTimeMs)
+  }
   const topics = message.topics
   if (version >= 5) writer.compactArrayLength(topics.length)
   else writer.arrayLength(topics.length)
@@ -378,10 +385,10 @@ function encodeCreateTopicsResponse(writer: Writer, message: CreateTopicsRespons
 }
 
 function decodeCreateTopicsResponse(reader: Reader, version: number): CreateTopicsResponse {
-  const throttleTimeMs = reader.int32()
+  const throttleTimeMs: number = version >= 2 ? reader.int32() : 0
   let topics: readonly CreateTopicsResponseTopic[]
   {
-    const count = version >= 5 ? reader.compactArrayLength(6) : reader.arrayLength(6)
+    const count = version >= 5 ? reader.compactArrayLength(4) : reader.arrayLength(4)
     const items: CreateTopicsResponseTopic[] = []
     for (let index = 0; index < count; index++) items.push(decodeCreateTopicsResponseTopic(reader, version))
     topics = items

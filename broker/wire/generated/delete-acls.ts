@@ -1,6 +1,6 @@
 // Generated from broker/wire/schema/31-delete-acls.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { ApiCodec } from '../codec.ts'
-import { checkVersion } from '../codec-support.ts'
+import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
@@ -11,23 +11,24 @@ export const deleteAcls: ApiCodec<DeleteAclsRequest, DeleteAclsRequestInput, Del
   minVersion: 1,
   maxVersion: 3,
   firstFlexibleVersion: 2,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('DeleteAclsRequest', version, { min: 1, max: 3 })
+      checkVersion('DeleteAclsRequest', version, { min: 0, max: 3 })
       encodeDeleteAclsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DeleteAclsRequest', version, { min: 1, max: 3 })
+      checkVersion('DeleteAclsRequest', version, { min: 0, max: 3 })
       return decodeDeleteAclsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('DeleteAclsResponse', version, { min: 1, max: 3 })
+      checkVersion('DeleteAclsResponse', version, { min: 0, max: 3 })
       encodeDeleteAclsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DeleteAclsResponse', version, { min: 1, max: 3 })
+      checkVersion('DeleteAclsResponse', version, { min: 0, max: 3 })
       return decodeDeleteAclsResponse(reader, version)
     },
   },
@@ -80,7 +81,9 @@ function encodeDeleteAclsRequestFilter(writer: Writer, message: DeleteAclsReques
   if (version >= 2) writer.compactNullableString(resourceNameFilter)
   else writer.nullableString(resourceNameFilter)
   const patternTypeFilter: number = message.patternTypeFilter ?? 3
-  writer.int8(patternTypeFilter)
+  if (version >= 1) {
+    writer.int8(patternTypeFilter)
+  } else if (patternTypeFilter !== 3) throw unsupportedField('patternTypeFilter', version)
   const principalFilter = message.principalFilter
   if (version >= 2) writer.compactNullableString(principalFilter)
   else writer.nullableString(principalFilter)
@@ -97,7 +100,7 @@ function encodeDeleteAclsRequestFilter(writer: Writer, message: DeleteAclsReques
 function decodeDeleteAclsRequestFilter(reader: Reader, version: number): DeleteAclsRequestFilter {
   const resourceTypeFilter = reader.int8()
   const resourceNameFilter = (version >= 2 ? reader.compactNullableString() : reader.nullableString())
-  const patternTypeFilter = reader.int8()
+  const patternTypeFilter: number = version >= 1 ? reader.int8() : 3
   const principalFilter = (version >= 2 ? reader.compactNullableString() : reader.nullableString())
   const hostFilter = (version >= 2 ? reader.compactNullableString() : reader.nullableString())
   const operation = reader.int8()
@@ -204,7 +207,9 @@ function encodeDeleteAclsResponseMatchingAcl(writer: Writer, message: DeleteAcls
   if (version >= 2) writer.compactString(resourceName)
   else writer.string(resourceName)
   const patternType: number = message.patternType ?? 3
-  writer.int8(patternType)
+  if (version >= 1) {
+    writer.int8(patternType)
+  } else if (patternType !== 3) throw unsupportedField('patternType', version)
   const principal = message.principal
   if (version >= 2) writer.compactString(principal)
   else writer.string(principal)
@@ -223,7 +228,7 @@ function decodeDeleteAclsResponseMatchingAcl(reader: Reader, version: number): D
   const errorMessage = (version >= 2 ? reader.compactNullableString() : reader.nullableString())
   const resourceType = reader.int8()
   const resourceName = (version >= 2 ? reader.compactString() : reader.string())
-  const patternType = reader.int8()
+  const patternType: number = version >= 1 ? reader.int8() : 3
   const principal = (version >= 2 ? reader.compactString() : reader.string())
   const host = (version >= 2 ? reader.compactString() : reader.string())
   const operation = reader.int8()

@@ -11,23 +11,24 @@ export const deleteTopics: ApiCodec<DeleteTopicsRequest, DeleteTopicsRequestInpu
   minVersion: 1,
   maxVersion: 6,
   firstFlexibleVersion: 4,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('DeleteTopicsRequest', version, { min: 1, max: 6 })
+      checkVersion('DeleteTopicsRequest', version, { min: 0, max: 6 })
       encodeDeleteTopicsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DeleteTopicsRequest', version, { min: 1, max: 6 })
+      checkVersion('DeleteTopicsRequest', version, { min: 0, max: 6 })
       return decodeDeleteTopicsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('DeleteTopicsResponse', version, { min: 1, max: 6 })
+      checkVersion('DeleteTopicsResponse', version, { min: 0, max: 6 })
       encodeDeleteTopicsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DeleteTopicsResponse', version, { min: 1, max: 6 })
+      checkVersion('DeleteTopicsResponse', version, { min: 0, max: 6 })
       return decodeDeleteTopicsResponse(reader, version)
     },
   },
@@ -178,8 +179,10 @@ function decodeDeleteTopicsResponseResponse(reader: Reader, version: number): De
 }
 
 function encodeDeleteTopicsResponse(writer: Writer, message: DeleteTopicsResponseInput, version: number): void {
-  const throttleTimeMs: number = message.throttleTimeMs ?? 0
-  writer.int32(throttleTimeMs)
+  if (version >= 1) {
+    const throttleTimeMs: number = message.throttleTimeMs ?? 0
+    writer.int32(throttleTimeMs)
+  }
   const responses = message.responses
   if (version >= 4) writer.compactArrayLength(responses.length)
   else writer.arrayLength(responses.length)
@@ -188,7 +191,7 @@ function encodeDeleteTopicsResponse(writer: Writer, message: DeleteTopicsRespons
 }
 
 function decodeDeleteTopicsResponse(reader: Reader, version: number): DeleteTopicsResponse {
-  const throttleTimeMs = reader.int32()
+  const throttleTimeMs: number = version >= 1 ? reader.int32() : 0
   let responses: readonly DeleteTopicsResponseResponse[]
   {
     const count = version >= 4 ? reader.compactArrayLength(4) : reader.arrayLength(4)

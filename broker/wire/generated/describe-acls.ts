@@ -1,6 +1,6 @@
 // Generated from broker/wire/schema/29-describe-acls.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { ApiCodec } from '../codec.ts'
-import { checkVersion } from '../codec-support.ts'
+import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
@@ -11,23 +11,24 @@ export const describeAcls: ApiCodec<DescribeAclsRequest, DescribeAclsRequestInpu
   minVersion: 1,
   maxVersion: 3,
   firstFlexibleVersion: 2,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('DescribeAclsRequest', version, { min: 1, max: 3 })
+      checkVersion('DescribeAclsRequest', version, { min: 0, max: 3 })
       encodeDescribeAclsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DescribeAclsRequest', version, { min: 1, max: 3 })
+      checkVersion('DescribeAclsRequest', version, { min: 0, max: 3 })
       return decodeDescribeAclsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('DescribeAclsResponse', version, { min: 1, max: 3 })
+      checkVersion('DescribeAclsResponse', version, { min: 0, max: 3 })
       encodeDescribeAclsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DescribeAclsResponse', version, { min: 1, max: 3 })
+      checkVersion('DescribeAclsResponse', version, { min: 0, max: 3 })
       return decodeDescribeAclsResponse(reader, version)
     },
   },
@@ -69,7 +70,9 @@ function encodeDescribeAclsRequest(writer: Writer, message: DescribeAclsRequestI
   if (version >= 2) writer.compactNullableString(resourceNameFilter)
   else writer.nullableString(resourceNameFilter)
   const patternTypeFilter: number = message.patternTypeFilter ?? 3
-  writer.int8(patternTypeFilter)
+  if (version >= 1) {
+    writer.int8(patternTypeFilter)
+  } else if (patternTypeFilter !== 3) throw unsupportedField('patternTypeFilter', version)
   const principalFilter = message.principalFilter
   if (version >= 2) writer.compactNullableString(principalFilter)
   else writer.nullableString(principalFilter)
@@ -86,7 +89,7 @@ function encodeDescribeAclsRequest(writer: Writer, message: DescribeAclsRequestI
 function decodeDescribeAclsRequest(reader: Reader, version: number): DescribeAclsRequest {
   const resourceTypeFilter = reader.int8()
   const resourceNameFilter = (version >= 2 ? reader.compactNullableString() : reader.nullableString())
-  const patternTypeFilter = reader.int8()
+  const patternTypeFilter: number = version >= 1 ? reader.int8() : 3
   const principalFilter = (version >= 2 ? reader.compactNullableString() : reader.nullableString())
   const hostFilter = (version >= 2 ? reader.compactNullableString() : reader.nullableString())
   const operation = reader.int8()
@@ -185,7 +188,9 @@ function encodeDescribeAclsResponseResource(writer: Writer, message: DescribeAcl
   if (version >= 2) writer.compactString(resourceName)
   else writer.string(resourceName)
   const patternType: number = message.patternType ?? 3
-  writer.int8(patternType)
+  if (version >= 1) {
+    writer.int8(patternType)
+  } else if (patternType !== 3) throw unsupportedField('patternType', version)
   const acls = message.acls
   if (version >= 2) writer.compactArrayLength(acls.length)
   else writer.arrayLength(acls.length)
@@ -196,7 +201,7 @@ function encodeDescribeAclsResponseResource(writer: Writer, message: DescribeAcl
 function decodeDescribeAclsResponseResource(reader: Reader, version: number): DescribeAclsResponseResource {
   const resourceType = reader.int8()
   const resourceName = (version >= 2 ? reader.compactString() : reader.string())
-  const patternType = reader.int8()
+  const patternType: number = version >= 1 ? reader.int8() : 3
   let acls: readonly DescribeAclsResponseAcl[]
   {
     const count = version >= 2 ? reader.compactArrayLength(5) : reader.arrayLength(5)

@@ -1,6 +1,6 @@
 // Generated from broker/wire/schema/32-describe-configs.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { ApiCodec } from '../codec.ts'
-import { checkVersion } from '../codec-support.ts'
+import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
@@ -11,23 +11,24 @@ export const describeConfigs: ApiCodec<DescribeConfigsRequest, DescribeConfigsRe
   minVersion: 1,
   maxVersion: 4,
   firstFlexibleVersion: 4,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('DescribeConfigsRequest', version, { min: 1, max: 4 })
+      checkVersion('DescribeConfigsRequest', version, { min: 0, max: 4 })
       encodeDescribeConfigsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DescribeConfigsRequest', version, { min: 1, max: 4 })
+      checkVersion('DescribeConfigsRequest', version, { min: 0, max: 4 })
       return decodeDescribeConfigsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('DescribeConfigsResponse', version, { min: 1, max: 4 })
+      checkVersion('DescribeConfigsResponse', version, { min: 0, max: 4 })
       encodeDescribeConfigsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DescribeConfigsResponse', version, { min: 1, max: 4 })
+      checkVersion('DescribeConfigsResponse', version, { min: 0, max: 4 })
       return decodeDescribeConfigsResponse(reader, version)
     },
   },
@@ -100,7 +101,9 @@ function encodeDescribeConfigsRequest(writer: Writer, message: DescribeConfigsRe
   else writer.arrayLength(resources.length)
   for (const item of resources) encodeDescribeConfigsRequestResource(writer, item, version)
   const includeSynonyms: boolean = message.includeSynonyms ?? false
-  writer.boolean(includeSynonyms)
+  if (version >= 1) {
+    writer.boolean(includeSynonyms)
+  } else if (includeSynonyms !== false) throw unsupportedField('includeSynonyms', version)
   if (version >= 3) {
     const includeDocumentation: boolean = message.includeDocumentation ?? false
     writer.boolean(includeDocumentation)
@@ -116,7 +119,7 @@ function decodeDescribeConfigsRequest(reader: Reader, version: number): Describe
     for (let index = 0; index < count; index++) items.push(decodeDescribeConfigsRequestResource(reader, version))
     resources = items
   }
-  const includeSynonyms = reader.boolean()
+  const includeSynonyms: boolean = version >= 1 ? reader.boolean() : false
   const includeDocumentation: boolean = version >= 3 ? reader.boolean() : false
   if (version === 4) reader.skipTaggedFields()
   return { resources, includeSynonyms, includeDocumentation }
@@ -167,6 +170,8 @@ export interface DescribeConfigsResponseConfig {
   readonly value: string | null
   /** Whether the config is read-only. A read-only config cannot be changed while the broker is running. (v0+) */
   readonly readOnly: boolean
+  /** Whether the config has its default value. (v0) */
+  readonly isDefault: boolean
   /** Source of the value: 1 topic, 2 broker, 3 default for all brokers, 4 server.properties, 5 default, 6 broker logger, 7 client metrics, 8 group. (v1+) */
   readonly configSource: number
   /** Whether the config is sensitive. Sensitive values are not returned. (v0+) */
@@ -184,9 +189,10 @@ export interface DescribeConfigsResponseConfigInput {
   readonly name: string
   readonly value: string | null
   readonly readOnly: boolean
+  readonly isDefault?: boolean | undefined
   readonly configSource?: number | undefined
   readonly isSensitive: boolean
-  readonly synonyms: readonly DescribeConfigsResponseSynonymInput[]
+  readonly synonyms?: readonly DescribeConfigsResponseSynonymInput[] | undefined
   readonly configType?: number | undefined
   readonly documentation?: string | null | undefined
 }
@@ -237,14 +243,22 @@ function encodeDescribeConfigsResponseConfig(writer: Writer, message: DescribeCo
   else writer.nullableString(value)
   const readOnly = message.readOnly
   writer.boolean(readOnly)
-  const configSource: number = message.configSource ?? -1
-  writer.int8(configSource)
+  if (version === 0) {
+    const isDefault: boolean = message.isDefault ?? false
+    writer.boolean(isDefault)
+  }
+  if (version >= 1) {
+    const configSource: number = message.configSource ?? -1
+    writer.int8(configSource)
+  }
   const isSensitive = message.isSensitive
   writer.boolean(isSensitive)
-  const synonyms = message.synonyms
-  if (version === 4) writer.compactArrayLength(synonyms.length)
-  else writer.arrayLength(synonyms.length)
-  for (const item of synonyms) encodeDescribeConfigsResponseSynonym(writer, item, version)
+  if (version >= 1) {
+    const synonyms: readonly DescribeConfigsResponseSynonymInput[] = message.synonyms ?? []
+    if (version === 4) writer.compactArrayLength(synonyms.length)
+    else writer.arrayLength(synonyms.length)
+    for (const item of synonyms) encodeDescribeConfigsResponseSynonym(writer, item, version)
+  }
   if (version >= 3) {
     const configType: number = message.configType ?? 0
     writer.int8(configType)
@@ -261,10 +275,11 @@ function decodeDescribeConfigsResponseConfig(reader: Reader, version: number): D
   const name = (version >= 4 ? reader.compactString() : reader.string())
   const value = (version >= 4 ? reader.compactNullableString() : reader.nullableString())
   const readOnly = reader.boolean()
-  const configSource = reader.int8()
+  const isDefault: boolean = version === 0 ? reader.boolean() : false
+  const configSource: number = version >= 1 ? reader.int8() : -1
   const isSensitive = reader.boolean()
-  let synonyms: readonly DescribeConfigsResponseSynonym[]
-  {
+  let synonyms: readonly DescribeConfigsResponseSynonym[] = []
+  if (version >= 1) {
     const count = version >= 4 ? reader.compactArrayLength(4) : reader.arrayLength(4)
     const items: DescribeConfigsResponseSynonym[] = []
     for (let index = 0; index < count; index++) items.push(decodeDescribeConfigsResponseSynonym(reader, version))
@@ -273,7 +288,7 @@ function decodeDescribeConfigsResponseConfig(reader: Reader, version: number): D
   const configType: number = version >= 3 ? reader.int8() : 0
   const documentation: string | null = version >= 3 ? (version >= 4 ? reader.compactNullableString() : reader.nullableString()) : null
   if (version === 4) reader.skipTaggedFields()
-  return { name, value, readOnly, configSource, isSensitive, synonyms, configType, documentation }
+  return { name, value, readOnly, isDefault, configSource, isSensitive, synonyms, configType, documentation }
 }
 
 function encodeDescribeConfigsResponseResult(writer: Writer, message: DescribeConfigsResponseResultInput, version: number): void {
@@ -301,7 +316,7 @@ function decodeDescribeConfigsResponseResult(reader: Reader, version: number): D
   const resourceName = (version >= 4 ? reader.compactString() : reader.string())
   let configs: readonly DescribeConfigsResponseConfig[]
   {
-    const count = version >= 4 ? reader.compactArrayLength(9) : reader.arrayLength(9)
+    const count = version >= 4 ? reader.compactArrayLength(7) : reader.arrayLength(7)
     const items: DescribeConfigsResponseConfig[] = []
     for (let index = 0; index < count; index++) items.push(decodeDescribeConfigsResponseConfig(reader, version))
     configs = items

@@ -12,23 +12,24 @@ export const describeDelegationToken: ApiCodec<DescribeDelegationTokenRequest, D
   minVersion: 1,
   maxVersion: 3,
   firstFlexibleVersion: 2,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('DescribeDelegationTokenRequest', version, { min: 1, max: 3 })
+      checkVersion('DescribeDelegationTokenRequest', version, { min: 0, max: 3 })
       encodeDescribeDelegationTokenRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DescribeDelegationTokenRequest', version, { min: 1, max: 3 })
+      checkVersion('DescribeDelegationTokenRequest', version, { min: 0, max: 3 })
       return decodeDescribeDelegationTokenRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('DescribeDelegationTokenResponse', version, { min: 1, max: 3 })
+      checkVersion('DescribeDelegationTokenResponse', version, { min: 0, max: 3 })
       encodeDescribeDelegationTokenResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DescribeDelegationTokenResponse', version, { min: 1, max: 3 })
+      checkVersion('DescribeDelegationTokenResponse', version, { min: 0, max: 3 })
       return decodeDescribeDelegationTokenResponse(reader, version)
     },
   },

@@ -11,23 +11,24 @@ export const describeLogDirs: ApiCodec<DescribeLogDirsRequest, DescribeLogDirsRe
   minVersion: 1,
   maxVersion: 5,
   firstFlexibleVersion: 2,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('DescribeLogDirsRequest', version, { min: 1, max: 5 })
+      checkVersion('DescribeLogDirsRequest', version, { min: 0, max: 5 })
       encodeDescribeLogDirsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DescribeLogDirsRequest', version, { min: 1, max: 5 })
+      checkVersion('DescribeLogDirsRequest', version, { min: 0, max: 5 })
       return decodeDescribeLogDirsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('DescribeLogDirsResponse', version, { min: 1, max: 5 })
+      checkVersion('DescribeLogDirsResponse', version, { min: 0, max: 5 })
       encodeDescribeLogDirsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DescribeLogDirsResponse', version, { min: 1, max: 5 })
+      checkVersion('DescribeLogDirsResponse', version, { min: 0, max: 5 })
       return decodeDescribeLogDirsResponse(reader, version)
     },
   },

@@ -12,23 +12,24 @@ export const expireDelegationToken: ApiCodec<ExpireDelegationTokenRequest, Expir
   minVersion: 1,
   maxVersion: 2,
   firstFlexibleVersion: 2,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('ExpireDelegationTokenRequest', version, { min: 1, max: 2 })
+      checkVersion('ExpireDelegationTokenRequest', version, { min: 0, max: 2 })
       encodeExpireDelegationTokenRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('ExpireDelegationTokenRequest', version, { min: 1, max: 2 })
+      checkVersion('ExpireDelegationTokenRequest', version, { min: 0, max: 2 })
       return decodeExpireDelegationTokenRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('ExpireDelegationTokenResponse', version, { min: 1, max: 2 })
+      checkVersion('ExpireDelegationTokenResponse', version, { min: 0, max: 2 })
       encodeExpireDelegationTokenResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('ExpireDelegationTokenResponse', version, { min: 1, max: 2 })
+      checkVersion('ExpireDelegationTokenResponse', version, { min: 0, max: 2 })
       return decodeExpireDelegationTokenResponse(reader, version)
     },
   },

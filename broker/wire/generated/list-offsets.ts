@@ -12,23 +12,24 @@ export const listOffsets: ApiCodec<ListOffsetsRequest, ListOffsetsRequestInput, 
   minVersion: 1,
   maxVersion: 11,
   firstFlexibleVersion: 6,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('ListOffsetsRequest', version, { min: 1, max: 11 })
+      checkVersion('ListOffsetsRequest', version, { min: 0, max: 11 })
       encodeListOffsetsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('ListOffsetsRequest', version, { min: 1, max: 11 })
+      checkVersion('ListOffsetsRequest', version, { min: 0, max: 11 })
       return decodeListOffsetsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('ListOffsetsResponse', version, { min: 1, max: 11 })
+      checkVersion('ListOffsetsResponse', version, { min: 0, max: 11 })
       encodeListOffsetsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('ListOffsetsResponse', version, { min: 1, max: 11 })
+      checkVersion('ListOffsetsResponse', version, { min: 0, max: 11 })
       return decodeListOffsetsResponse(reader, version)
     },
   },
@@ -76,6 +77,8 @@ export interface ListOffsetsRequestPartition {
   readonly currentLeaderEpoch: number
   /** The timestamp to search for, in ms since 1970. Special values: -1 latest offset, -2 earliest offset, -3 largest timestamp. (v0+) */
   readonly timestamp: Int64
+  /** The most offsets to return. (v0) */
+  readonly maxNumOffsets: number
 }
 
 /** Input of encode for ListOffsetsRequestPartition. */
@@ -83,6 +86,7 @@ export interface ListOffsetsRequestPartitionInput {
   readonly partitionIndex: number
   readonly currentLeaderEpoch?: number | undefined
   readonly timestamp: Int64
+  readonly maxNumOffsets?: number | undefined
 }
 
 function encodeListOffsetsRequestPartition(writer: Writer, message: ListOffsetsRequestPartitionInput, version: number): void {
@@ -94,6 +98,10 @@ function encodeListOffsetsRequestPartition(writer: Writer, message: ListOffsetsR
   }
   const timestamp = message.timestamp
   writer.int64(timestamp)
+  if (version === 0) {
+    const maxNumOffsets: number = message.maxNumOffsets ?? 1
+    writer.int32(maxNumOffsets)
+  }
   if (version >= 6) writer.unsignedVarint(0)
 }
 
@@ -101,8 +109,9 @@ function decodeListOffsetsRequestPartition(reader: Reader, version: number): Lis
   const partitionIndex = reader.int32()
   const currentLeaderEpoch: number = version >= 4 ? reader.int32() : -1
   const timestamp = reader.int64()
+  const maxNumOffsets: number = version === 0 ? reader.int32() : 1
   if (version >= 6) reader.skipTaggedFields()
-  return { partitionIndex, currentLeaderEpoch, timestamp }
+  return { partitionIndex, currentLeaderEpoch, timestamp, maxNumOffsets }
 }
 
 function encodeListOffsetsRequestTopic(writer: Writer, message: ListOffsetsRequestTopicInput, version: number): void {
@@ -196,6 +205,8 @@ export interface ListOffsetsResponsePartition {
   readonly partitionIndex: number
   /** Error code for the partition; 0 means success. (v0+) */
   readonly errorCode: number
+  /** The offsets that were found. (v0) */
+  readonly oldStyleOffsets: readonly Int64[]
   /** Timestamp of the record, in ms since 1970, or -1 if no record was found. (v1+) */
   readonly timestamp: Int64
   /** Offset of the record, or -1 if no record was found. (v1+) */
@@ -208,6 +219,7 @@ export interface ListOffsetsResponsePartition {
 export interface ListOffsetsResponsePartitionInput {
   readonly partitionIndex: number
   readonly errorCode: number
+  readonly oldStyleOffsets?: readonly Int64[] | undefined
   readonly timestamp?: Int64 | undefined
   readonly offset?: number | undefined
   readonly leaderEpoch?: number | undefined
@@ -218,10 +230,19 @@ function encodeListOffsetsResponsePartition(writer: Writer, message: ListOffsets
   writer.int32(partitionIndex)
   const errorCode = message.errorCode
   writer.int16(errorCode)
-  const timestamp: Int64 = message.timestamp ?? -1
-  writer.int64(timestamp)
-  const offset: number = message.offset ?? -1
-  writer.clampedInt64(offset)
+  if (version === 0) {
+    const oldStyleOffsets: readonly Int64[] = message.oldStyleOffsets ?? []
+    writer.arrayLength(oldStyleOffsets.length)
+    for (const item of oldStyleOffsets) writer.int64(item)
+  }
+  if (version >= 1) {
+    const timestamp: Int64 = message.timestamp ?? -1
+    writer.int64(timestamp)
+  }
+  if (version >= 1) {
+    const offset: number = message.offset ?? -1
+    writer.clampedInt64(offset)
+  }
   if (version >= 4) {
     const leaderEpoch: number = message.leaderEpoch ?? -1
     writer.int32(leaderEpoch)
@@ -232,11 +253,18 @@ function encodeListOffsetsResponsePartition(writer: Writer, message: ListOffsets
 function decodeListOffsetsResponsePartition(reader: Reader, version: number): ListOffsetsResponsePartition {
   const partitionIndex = reader.int32()
   const errorCode = reader.int16()
-  const timestamp = reader.int64()
-  const offset = reader.clampedInt64()
+  let oldStyleOffsets: readonly Int64[] = []
+  if (version === 0) {
+    const count = reader.arrayLength(8)
+    const items: Int64[] = []
+    for (let index = 0; index < count; index++) items.push(reader.int64())
+    oldStyleOffsets = items
+  }
+  const timestamp: Int64 = version >= 1 ? reader.int64() : -1
+  const offset: number = version >= 1 ? reader.clampedInt64() : -1
   const leaderEpoch: number = version >= 4 ? reader.int32() : -1
   if (version >= 6) reader.skipTaggedFields()
-  return { partitionIndex, errorCode, timestamp, offset, leaderEpoch }
+  return { partitionIndex, errorCode, oldStyleOffsets, timestamp, offset, leaderEpoch }
 }
 
 function encodeListOffsetsResponseTopic(writer: Writer, message: ListOffsetsResponseTopicInput, version: number): void {
@@ -254,7 +282,7 @@ function decodeListOffsetsResponseTopic(reader: Reader, version: number): ListOf
   const name = (version >= 6 ? reader.compactString() : reader.string())
   let partitions: readonly ListOffsetsResponsePartition[]
   {
-    const count = version >= 6 ? reader.compactArrayLength(22) : reader.arrayLength(22)
+    const count = version >= 6 ? reader.compactArrayLength(10) : reader.arrayLength(10)
     const items: ListOffsetsResponsePartition[] = []
     for (let index = 0; index < count; index++) items.push(decodeListOffsetsResponsePartition(reader, version))
     partitions = items

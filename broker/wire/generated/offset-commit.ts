@@ -12,23 +12,24 @@ export const offsetCommit: ApiCodec<OffsetCommitRequest, OffsetCommitRequestInpu
   minVersion: 2,
   maxVersion: 10,
   firstFlexibleVersion: 8,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('OffsetCommitRequest', version, { min: 2, max: 10 })
+      checkVersion('OffsetCommitRequest', version, { min: 0, max: 10 })
       encodeOffsetCommitRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('OffsetCommitRequest', version, { min: 2, max: 10 })
+      checkVersion('OffsetCommitRequest', version, { min: 0, max: 10 })
       return decodeOffsetCommitRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('OffsetCommitResponse', version, { min: 2, max: 10 })
+      checkVersion('OffsetCommitResponse', version, { min: 0, max: 10 })
       encodeOffsetCommitResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('OffsetCommitResponse', version, { min: 2, max: 10 })
+      checkVersion('OffsetCommitResponse', version, { min: 0, max: 10 })
       return decodeOffsetCommitResponse(reader, version)
     },
   },
@@ -54,7 +55,7 @@ export interface OffsetCommitRequest {
 export interface OffsetCommitRequestInput {
   readonly groupId: string
   readonly generationIdOrMemberEpoch?: number | undefined
-  readonly memberId: string
+  readonly memberId?: string | undefined
   readonly groupInstanceId?: string | null | undefined
   readonly retentionTimeMs?: number | undefined
   readonly topics: readonly OffsetCommitRequestTopicInput[]
@@ -85,6 +86,8 @@ export interface OffsetCommitRequestPartition {
   readonly committedOffset: Int64
   /** Leader epoch of the last consumed record, or -1 if it is unknown. (v6+) */
   readonly committedLeaderEpoch: number
+  /** The time of the commit, in ms since 1970, or -1 for the current time. (v1) */
+  readonly commitTimestamp: Int64
   /** Metadata that the client stores with the offset. (v0+) */
   readonly committedMetadata: string | null
 }
@@ -94,6 +97,7 @@ export interface OffsetCommitRequestPartitionInput {
   readonly partitionIndex: number
   readonly committedOffset: Int64
   readonly committedLeaderEpoch?: number | undefined
+  readonly commitTimestamp?: Int64 | undefined
   readonly committedMetadata: string | null
 }
 
@@ -106,6 +110,10 @@ function encodeOffsetCommitRequestPartition(writer: Writer, message: OffsetCommi
     const committedLeaderEpoch: number = message.committedLeaderEpoch ?? -1
     writer.int32(committedLeaderEpoch)
   }
+  if (version === 1) {
+    const commitTimestamp: Int64 = message.commitTimestamp ?? -1
+    writer.int64(commitTimestamp)
+  }
   const committedMetadata = message.committedMetadata
   if (version >= 8) writer.compactNullableString(committedMetadata)
   else writer.nullableString(committedMetadata)
@@ -116,9 +124,10 @@ function decodeOffsetCommitRequestPartition(reader: Reader, version: number): Of
   const partitionIndex = reader.int32()
   const committedOffset = reader.int64()
   const committedLeaderEpoch: number = version >= 6 ? reader.int32() : -1
+  const commitTimestamp: Int64 = version === 1 ? reader.int64() : -1
   const committedMetadata = (version >= 8 ? reader.compactNullableString() : reader.nullableString())
   if (version >= 8) reader.skipTaggedFields()
-  return { partitionIndex, committedOffset, committedLeaderEpoch, committedMetadata }
+  return { partitionIndex, committedOffset, committedLeaderEpoch, commitTimestamp, committedMetadata }
 }
 
 function encodeOffsetCommitRequestTopic(writer: Writer, message: OffsetCommitRequestTopicInput, version: number): void {
@@ -156,17 +165,21 @@ function encodeOffsetCommitRequest(writer: Writer, message: OffsetCommitRequestI
   const groupId = message.groupId
   if (version >= 8) writer.compactString(groupId)
   else writer.string(groupId)
-  const generationIdOrMemberEpoch: number = message.generationIdOrMemberEpoch ?? -1
-  writer.int32(generationIdOrMemberEpoch)
-  const memberId = message.memberId
-  if (version >= 8) writer.compactString(memberId)
-  else writer.string(memberId)
+  if (version >= 1) {
+    const generationIdOrMemberEpoch: number = message.generationIdOrMemberEpoch ?? -1
+    writer.int32(generationIdOrMemberEpoch)
+  }
+  if (version >= 1) {
+    const memberId: string = message.memberId ?? ''
+    if (version >= 8) writer.compactString(memberId)
+    else writer.string(memberId)
+  }
   const groupInstanceId: string | null = message.groupInstanceId === undefined ? null : message.groupInstanceId
   if (version >= 7) {
     if (version >= 8) writer.compactNullableString(groupInstanceId)
     else writer.nullableString(groupInstanceId)
   } else if (groupInstanceId !== null) throw unsupportedField('groupInstanceId', version)
-  if (version <= 4) {
+  if (version >= 2 && version <= 4) {
     const retentionTimeMs: number = message.retentionTimeMs ?? -1
     writer.clampedInt64(retentionTimeMs)
   }
@@ -179,10 +192,10 @@ function encodeOffsetCommitRequest(writer: Writer, message: OffsetCommitRequestI
 
 function decodeOffsetCommitRequest(reader: Reader, version: number): OffsetCommitRequest {
   const groupId = (version >= 8 ? reader.compactString() : reader.string())
-  const generationIdOrMemberEpoch = reader.int32()
-  const memberId = (version >= 8 ? reader.compactString() : reader.string())
+  const generationIdOrMemberEpoch: number = version >= 1 ? reader.int32() : -1
+  const memberId: string = version >= 1 ? (version >= 8 ? reader.compactString() : reader.string()) : ''
   const groupInstanceId: string | null = version >= 7 ? (version >= 8 ? reader.compactNullableString() : reader.nullableString()) : null
-  const retentionTimeMs: number = version <= 4 ? reader.clampedInt64() : -1
+  const retentionTimeMs: number = version >= 2 && version <= 4 ? reader.clampedInt64() : -1
   let topics: readonly OffsetCommitRequestTopic[]
   {
     const count = version >= 8 ? reader.compactArrayLength(3) : reader.arrayLength(3)

@@ -12,23 +12,24 @@ export const offsetFetch: ApiCodec<OffsetFetchRequest, OffsetFetchRequestInput, 
   minVersion: 1,
   maxVersion: 10,
   firstFlexibleVersion: 6,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('OffsetFetchRequest', version, { min: 1, max: 10 })
+      checkVersion('OffsetFetchRequest', version, { min: 0, max: 10 })
       encodeOffsetFetchRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('OffsetFetchRequest', version, { min: 1, max: 10 })
+      checkVersion('OffsetFetchRequest', version, { min: 0, max: 10 })
       return decodeOffsetFetchRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('OffsetFetchResponse', version, { min: 1, max: 10 })
+      checkVersion('OffsetFetchResponse', version, { min: 0, max: 10 })
       encodeOffsetFetchResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('OffsetFetchResponse', version, { min: 1, max: 10 })
+      checkVersion('OffsetFetchResponse', version, { min: 0, max: 10 })
       return decodeOffsetFetchResponse(reader, version)
     },
   },

@@ -11,23 +11,24 @@ export const offsetForLeaderEpoch: ApiCodec<OffsetForLeaderEpochRequest, OffsetF
   minVersion: 2,
   maxVersion: 4,
   firstFlexibleVersion: 4,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('OffsetForLeaderEpochRequest', version, { min: 2, max: 4 })
+      checkVersion('OffsetForLeaderEpochRequest', version, { min: 0, max: 4 })
       encodeOffsetForLeaderEpochRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('OffsetForLeaderEpochRequest', version, { min: 2, max: 4 })
+      checkVersion('OffsetForLeaderEpochRequest', version, { min: 0, max: 4 })
       return decodeOffsetForLeaderEpochRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('OffsetForLeaderEpochResponse', version, { min: 2, max: 4 })
+      checkVersion('OffsetForLeaderEpochResponse', version, { min: 0, max: 4 })
       encodeOffsetForLeaderEpochResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('OffsetForLeaderEpochResponse', version, { min: 2, max: 4 })
+      checkVersion('OffsetForLeaderEpochResponse', version, { min: 0, max: 4 })
       return decodeOffsetForLeaderEpochResponse(reader, version)
     },
   },
@@ -81,8 +82,10 @@ export interface OffsetForLeaderEpochRequestPartitionInput {
 function encodeOffsetForLeaderEpochRequestPartition(writer: Writer, message: OffsetForLeaderEpochRequestPartitionInput, version: number): void {
   const partition = message.partition
   writer.int32(partition)
-  const currentLeaderEpoch: number = message.currentLeaderEpoch ?? -1
-  writer.int32(currentLeaderEpoch)
+  if (version >= 2) {
+    const currentLeaderEpoch: number = message.currentLeaderEpoch ?? -1
+    writer.int32(currentLeaderEpoch)
+  }
   const leaderEpoch = message.leaderEpoch
   writer.int32(leaderEpoch)
   if (version === 4) writer.unsignedVarint(0)
@@ -90,7 +93,7 @@ function encodeOffsetForLeaderEpochRequestPartition(writer: Writer, message: Off
 
 function decodeOffsetForLeaderEpochRequestPartition(reader: Reader, version: number): OffsetForLeaderEpochRequestPartition {
   const partition = reader.int32()
-  const currentLeaderEpoch = reader.int32()
+  const currentLeaderEpoch: number = version >= 2 ? reader.int32() : -1
   const leaderEpoch = reader.int32()
   if (version === 4) reader.skipTaggedFields()
   return { partition, currentLeaderEpoch, leaderEpoch }
@@ -111,7 +114,7 @@ function decodeOffsetForLeaderEpochRequestTopic(reader: Reader, version: number)
   const topic = (version >= 4 ? reader.compactString() : reader.string())
   let partitions: readonly OffsetForLeaderEpochRequestPartition[]
   {
-    const count = version >= 4 ? reader.compactArrayLength(12) : reader.arrayLength(12)
+    const count = version >= 4 ? reader.compactArrayLength(8) : reader.arrayLength(8)
     const items: OffsetForLeaderEpochRequestPartition[] = []
     for (let index = 0; index < count; index++) items.push(decodeOffsetForLeaderEpochRequestPartition(reader, version))
     partitions = items
@@ -198,8 +201,10 @@ function encodeOffsetForLeaderEpochResponsePartition(writer: Writer, message: Of
   writer.int16(errorCode)
   const partition = message.partition
   writer.int32(partition)
-  const leaderEpoch: number = message.leaderEpoch ?? -1
-  writer.int32(leaderEpoch)
+  if (version >= 1) {
+    const leaderEpoch: number = message.leaderEpoch ?? -1
+    writer.int32(leaderEpoch)
+  }
   const endOffset: number = message.endOffset ?? -1
   writer.clampedInt64(endOffset)
   if (version === 4) writer.unsignedVarint(0)
@@ -208,7 +213,7 @@ function encodeOffsetForLeaderEpochResponsePartition(writer: Writer, message: Of
 function decodeOffsetForLeaderEpochResponsePartition(reader: Reader, version: number): OffsetForLeaderEpochResponsePartition {
   const errorCode = reader.int16()
   const partition = reader.int32()
-  const leaderEpoch = reader.int32()
+  const leaderEpoch: number = version >= 1 ? reader.int32() : -1
   const endOffset = reader.clampedInt64()
   if (version === 4) reader.skipTaggedFields()
   return { errorCode, partition, leaderEpoch, endOffset }
@@ -229,7 +234,7 @@ function decodeOffsetForLeaderEpochResponseTopic(reader: Reader, version: number
   const topic = (version >= 4 ? reader.compactString() : reader.string())
   let partitions: readonly OffsetForLeaderEpochResponsePartition[]
   {
-    const count = version >= 4 ? reader.compactArrayLength(18) : reader.arrayLength(18)
+    const count = version >= 4 ? reader.compactArrayLength(14) : reader.arrayLength(14)
     const items: OffsetForLeaderEpochResponsePartition[] = []
     for (let index = 0; index < count; index++) items.push(decodeOffsetForLeaderEpochResponsePartition(reader, version))
     partitions = items
@@ -239,8 +244,10 @@ function decodeOffsetForLeaderEpochResponseTopic(reader: Reader, version: number
 }
 
 function encodeOffsetForLeaderEpochResponse(writer: Writer, message: OffsetForLeaderEpochResponseInput, version: number): void {
-  const throttleTimeMs: number = message.throttleTimeMs ?? 0
-  writer.int32(throttleTimeMs)
+  if (version >= 2) {
+    const throttleTimeMs: number = message.throttleTimeMs ?? 0
+    writer.int32(throttleTimeMs)
+  }
   const topics = message.topics
   if (version === 4) writer.compactArrayLength(topics.length)
   else writer.arrayLength(topics.length)
@@ -249,7 +256,7 @@ function encodeOffsetForLeaderEpochResponse(writer: Writer, message: OffsetForLe
 }
 
 function decodeOffsetForLeaderEpochResponse(reader: Reader, version: number): OffsetForLeaderEpochResponse {
-  const throttleTimeMs = reader.int32()
+  const throttleTimeMs: number = version >= 2 ? reader.int32() : 0
   let topics: readonly OffsetForLeaderEpochResponseTopic[]
   {
     const count = version >= 4 ? reader.compactArrayLength(3) : reader.arrayLength(3)

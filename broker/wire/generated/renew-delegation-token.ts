@@ -12,23 +12,24 @@ export const renewDelegationToken: ApiCodec<RenewDelegationTokenRequest, RenewDe
   minVersion: 1,
   maxVersion: 2,
   firstFlexibleVersion: 2,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('RenewDelegationTokenRequest', version, { min: 1, max: 2 })
+      checkVersion('RenewDelegationTokenRequest', version, { min: 0, max: 2 })
       encodeRenewDelegationTokenRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('RenewDelegationTokenRequest', version, { min: 1, max: 2 })
+      checkVersion('RenewDelegationTokenRequest', version, { min: 0, max: 2 })
       return decodeRenewDelegationTokenRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('RenewDelegationTokenResponse', version, { min: 1, max: 2 })
+      checkVersion('RenewDelegationTokenResponse', version, { min: 0, max: 2 })
       encodeRenewDelegationTokenResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('RenewDelegationTokenResponse', version, { min: 1, max: 2 })
+      checkVersion('RenewDelegationTokenResponse', version, { min: 0, max: 2 })
       return decodeRenewDelegationTokenResponse(reader, version)
     },
   },

@@ -12,23 +12,24 @@ export const writeTxnMarkers: ApiCodec<WriteTxnMarkersRequest, WriteTxnMarkersRe
   minVersion: 1,
   maxVersion: 2,
   firstFlexibleVersion: 1,
+  hasRemovedVersions: true,
   request: {
     encode(writer, message, version) {
-      checkVersion('WriteTxnMarkersRequest', version, { min: 1, max: 2 })
+      checkVersion('WriteTxnMarkersRequest', version, { min: 0, max: 2 })
       encodeWriteTxnMarkersRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('WriteTxnMarkersRequest', version, { min: 1, max: 2 })
+      checkVersion('WriteTxnMarkersRequest', version, { min: 0, max: 2 })
       return decodeWriteTxnMarkersRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('WriteTxnMarkersResponse', version, { min: 1, max: 2 })
+      checkVersion('WriteTxnMarkersResponse', version, { min: 0, max: 2 })
       encodeWriteTxnMarkersResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('WriteTxnMarkersResponse', version, { min: 1, max: 2 })
+      checkVersion('WriteTxnMarkersResponse', version, { min: 0, max: 2 })
       return decodeWriteTxnMarkersResponse(reader, version)
     },
   },
@@ -85,25 +86,27 @@ export interface WriteTxnMarkersRequestTopicInput {
   readonly partitionIndexes: readonly number[]
 }
 
-function encodeWriteTxnMarkersRequestTopic(writer: Writer, message: WriteTxnMarkersRequestTopicInput, _version: number): void {
+function encodeWriteTxnMarkersRequestTopic(writer: Writer, message: WriteTxnMarkersRequestTopicInput, version: number): void {
   const name = message.name
-  writer.compactString(name)
+  if (version >= 1) writer.compactString(name)
+  else writer.string(name)
   const partitionIndexes = message.partitionIndexes
-  writer.compactArrayLength(partitionIndexes.length)
+  if (version >= 1) writer.compactArrayLength(partitionIndexes.length)
+  else writer.arrayLength(partitionIndexes.length)
   for (const item of partitionIndexes) writer.int32(item)
-  writer.unsignedVarint(0)
+  if (version >= 1) writer.unsignedVarint(0)
 }
 
-function decodeWriteTxnMarkersRequestTopic(reader: Reader, _version: number): WriteTxnMarkersRequestTopic {
-  const name = reader.compactString()
+function decodeWriteTxnMarkersRequestTopic(reader: Reader, version: number): WriteTxnMarkersRequestTopic {
+  const name = (version >= 1 ? reader.compactString() : reader.string())
   let partitionIndexes: readonly number[]
   {
-    const count = reader.compactArrayLength(4)
+    const count = version >= 1 ? reader.compactArrayLength(4) : reader.arrayLength(4)
     const items: number[] = []
     for (let index = 0; index < count; index++) items.push(reader.int32())
     partitionIndexes = items
   }
-  reader.skipTaggedFields()
+  if (version >= 1) reader.skipTaggedFields()
   return { name, partitionIndexes }
 }
 
@@ -115,7 +118,8 @@ function encodeWriteTxnMarkersRequestMarker(writer: Writer, message: WriteTxnMar
   const transactionResult = message.transactionResult
   writer.boolean(transactionResult)
   const topics = message.topics
-  writer.compactArrayLength(topics.length)
+  if (version >= 1) writer.compactArrayLength(topics.length)
+  else writer.arrayLength(topics.length)
   for (const item of topics) encodeWriteTxnMarkersRequestTopic(writer, item, version)
   const coordinatorEpoch = message.coordinatorEpoch
   writer.int32(coordinatorEpoch)
@@ -123,7 +127,7 @@ function encodeWriteTxnMarkersRequestMarker(writer: Writer, message: WriteTxnMar
     const transactionVersion: number = message.transactionVersion ?? 0
     writer.int8(transactionVersion)
   }
-  writer.unsignedVarint(0)
+  if (version >= 1) writer.unsignedVarint(0)
 }
 
 function decodeWriteTxnMarkersRequestMarker(reader: Reader, version: number): WriteTxnMarkersRequestMarker {
@@ -132,33 +136,34 @@ function decodeWriteTxnMarkersRequestMarker(reader: Reader, version: number): Wr
   const transactionResult = reader.boolean()
   let topics: readonly WriteTxnMarkersRequestTopic[]
   {
-    const count = reader.compactArrayLength(3)
+    const count = version >= 1 ? reader.compactArrayLength(3) : reader.arrayLength(3)
     const items: WriteTxnMarkersRequestTopic[] = []
     for (let index = 0; index < count; index++) items.push(decodeWriteTxnMarkersRequestTopic(reader, version))
     topics = items
   }
   const coordinatorEpoch = reader.int32()
   const transactionVersion: number = version === 2 ? reader.int8() : 0
-  reader.skipTaggedFields()
+  if (version >= 1) reader.skipTaggedFields()
   return { producerId, producerEpoch, transactionResult, topics, coordinatorEpoch, transactionVersion }
 }
 
 function encodeWriteTxnMarkersRequest(writer: Writer, message: WriteTxnMarkersRequestInput, version: number): void {
   const markers = message.markers
-  writer.compactArrayLength(markers.length)
+  if (version >= 1) writer.compactArrayLength(markers.length)
+  else writer.arrayLength(markers.length)
   for (const item of markers) encodeWriteTxnMarkersRequestMarker(writer, item, version)
-  writer.unsignedVarint(0)
+  if (version >= 1) writer.unsignedVarint(0)
 }
 
 function decodeWriteTxnMarkersRequest(reader: Reader, version: number): WriteTxnMarkersRequest {
   let markers: readonly WriteTxnMarkersRequestMarker[]
   {
-    const count = reader.compactArrayLength(17)
+    const count = version >= 1 ? reader.compactArrayLength(17) : reader.arrayLength(17)
     const items: WriteTxnMarkersRequestMarker[] = []
     for (let index = 0; index < count; index++) items.push(decodeWriteTxnMarkersRequestMarker(reader, version))
     markers = items
   }
-  reader.skipTaggedFields()
+  if (version >= 1) reader.skipTaggedFields()
   return { markers }
 }
 
@@ -215,40 +220,42 @@ export interface WriteTxnMarkersResponsePartitionInput {
   readonly errorCode: number
 }
 
-function encodeWriteTxnMarkersResponsePartition(writer: Writer, message: WriteTxnMarkersResponsePartitionInput, _version: number): void {
+function encodeWriteTxnMarkersResponsePartition(writer: Writer, message: WriteTxnMarkersResponsePartitionInput, version: number): void {
   const partitionIndex = message.partitionIndex
   writer.int32(partitionIndex)
   const errorCode = message.errorCode
   writer.int16(errorCode)
-  writer.unsignedVarint(0)
+  if (version >= 1) writer.unsignedVarint(0)
 }
 
-function decodeWriteTxnMarkersResponsePartition(reader: Reader, _version: number): WriteTxnMarkersResponsePartition {
+function decodeWriteTxnMarkersResponsePartition(reader: Reader, version: number): WriteTxnMarkersResponsePartition {
   const partitionIndex = reader.int32()
   const errorCode = reader.int16()
-  reader.skipTaggedFields()
+  if (version >= 1) reader.skipTaggedFields()
   return { partitionIndex, errorCode }
 }
 
 function encodeWriteTxnMarkersResponseTopic(writer: Writer, message: WriteTxnMarkersResponseTopicInput, version: number): void {
   const name = message.name
-  writer.compactString(name)
+  if (version >= 1) writer.compactString(name)
+  else writer.string(name)
   const partitions = message.partitions
-  writer.compactArrayLength(partitions.length)
+  if (version >= 1) writer.compactArrayLength(partitions.length)
+  else writer.arrayLength(partitions.length)
   for (const item of partitions) encodeWriteTxnMarkersResponsePartition(writer, item, version)
-  writer.unsignedVarint(0)
+  if (version >= 1) writer.unsignedVarint(0)
 }
 
 function decodeWriteTxnMarkersResponseTopic(reader: Reader, version: number): WriteTxnMarkersResponseTopic {
-  const name = reader.compactString()
+  const name = (version >= 1 ? reader.compactString() : reader.string())
   let partitions: readonly WriteTxnMarkersResponsePartition[]
   {
-    const count = reader.compactArrayLength(7)
+    const count = version >= 1 ? reader.compactArrayLength(6) : reader.arrayLength(6)
     const items: WriteTxnMarkersResponsePartition[] = []
     for (let index = 0; index < count; index++) items.push(decodeWriteTxnMarkersResponsePartition(reader, version))
     partitions = items
   }
-  reader.skipTaggedFields()
+  if (version >= 1) reader.skipTaggedFields()
   return { name, partitions }
 }
 
@@ -256,39 +263,41 @@ function encodeWriteTxnMarkersResponseMarker(writer: Writer, message: WriteTxnMa
   const producerId = message.producerId
   writer.int64(producerId)
   const topics = message.topics
-  writer.compactArrayLength(topics.length)
+  if (version >= 1) writer.compactArrayLength(topics.length)
+  else writer.arrayLength(topics.length)
   for (const item of topics) encodeWriteTxnMarkersResponseTopic(writer, item, version)
-  writer.unsignedVarint(0)
+  if (version >= 1) writer.unsignedVarint(0)
 }
 
 function decodeWriteTxnMarkersResponseMarker(reader: Reader, version: number): WriteTxnMarkersResponseMarker {
   const producerId = reader.int64()
   let topics: readonly WriteTxnMarkersResponseTopic[]
   {
-    const count = reader.compactArrayLength(3)
+    const count = version >= 1 ? reader.compactArrayLength(3) : reader.arrayLength(3)
     const items: WriteTxnMarkersResponseTopic[] = []
     for (let index = 0; index < count; index++) items.push(decodeWriteTxnMarkersResponseTopic(reader, version))
     topics = items
   }
-  reader.skipTaggedFields()
+  if (version >= 1) reader.skipTaggedFields()
   return { producerId, topics }
 }
 
 function encodeWriteTxnMarkersResponse(writer: Writer, message: WriteTxnMarkersResponseInput, version: number): void {
   const markers = message.markers
-  writer.compactArrayLength(markers.length)
+  if (version >= 1) writer.compactArrayLength(markers.length)
+  else writer.arrayLength(markers.length)
   for (const item of markers) encodeWriteTxnMarkersResponseMarker(writer, item, version)
-  writer.unsignedVarint(0)
+  if (version >= 1) writer.unsignedVarint(0)
 }
 
 function decodeWriteTxnMarkersResponse(reader: Reader, version: number): WriteTxnMarkersResponse {
   let markers: readonly WriteTxnMarkersResponseMarker[]
   {
-    const count = reader.compactArrayLength(10)
+    const count = version >= 1 ? reader.compactArrayLength(10) : reader.arrayLength(10)
     const items: WriteTxnMarkersResponseMarker[] = []
     for (let index = 0; index < count; index++) items.push(decodeWriteTxnMarkersResponseMarker(reader, version))
     markers = items
   }
-  reader.skipTaggedFields()
+  if (version >= 1) reader.skipTaggedFields()
   return { markers }
 }

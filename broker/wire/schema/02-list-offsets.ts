@@ -6,6 +6,7 @@ export const listOffsets = api({
   name: 'ListOffsets',
   doc: 'Returns offsets for timestamps, or the start or end offset of a partition.',
   versions: '1-11',
+  hasRemovedVersions: true,
   flexible: '6+',
   notes: {
     1: 'Returns one offset per partition.',
@@ -47,6 +48,7 @@ export const listOffsets = api({
               '0+',
               'The timestamp to search for, in ms since 1970. Special values: -1 latest offset, -2 earliest offset, -3 largest timestamp.',
             ),
+            maxNumOffsets: int32('0', 'The most offsets to return.', { default: 1, ignorable: true }),
           }),
           '0+',
           'The partitions.',
@@ -66,6 +68,7 @@ export const listOffsets = api({
           struct({
             partitionIndex: int32('0+', 'The partition index.'),
             errorCode: errorCode('0+', 'the partition'),
+            oldStyleOffsets: array(int64(), '0', 'The offsets that were found.', { ignorable: true }),
             timestamp: int64(
               '1+',
               'Timestamp of the record, in ms since 1970, or -1 if no record was found.',

@@ -6,6 +6,7 @@ export const offsetCommit = api({
   name: 'OffsetCommit',
   doc: 'Commits offsets of a group.',
   versions: '2-10',
+  hasRemovedVersions: true,
   flexible: '8+',
   notes: {
     3: 'Adds the throttle time.',
@@ -73,6 +74,11 @@ export const offsetCommit = api({
                 default: -1,
                 ignorable: true,
               },
+            ),
+            commitTimestamp: int64(
+              '1',
+              'The time of the commit, in ms since 1970, or -1 for the current time.',
+              { default: -1, ignorable: true },
             ),
             committedMetadata: string('0+', 'Metadata that the client stores with the offset.', {
               nullable: '0+',

@@ -6,6 +6,7 @@ export const offsetFetch = api({
   name: 'OffsetFetch',
   doc: 'Returns the committed offsets of groups.',
   versions: '1-10',
+  hasRemovedVersions: true,
   flexible: '6+',
   notes: {
     1: 'Offsets are stored in __consumer_offsets instead of ZooKeeper.',

@@ -6,6 +6,7 @@ export const createTopics = api({
   name: 'CreateTopics',
   doc: 'Creates topics.',
   versions: '2-7',
+  hasRemovedVersions: true,
   flexible: '5+',
   notes: {
     2: 'Adds the throttle time.',

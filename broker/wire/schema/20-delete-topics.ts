@@ -6,6 +6,7 @@ export const deleteTopics = api({
   name: 'DeleteTopics',
   doc: 'Deletes topics by name or id.',
   versions: '1-6',
+  hasRemovedVersions: true,
   flexible: '4+',
   notes: {
     1: 'Adds the throttle time.',

@@ -6,6 +6,7 @@ export const offsetForLeaderEpoch = api({
   name: 'OffsetForLeaderEpoch',
   doc: 'Returns the end offset of a leader epoch.',
   versions: '2-4',
+  hasRemovedVersions: true,
   flexible: '4+',
   notes: {
     2: 'The broker checks the leader epoch of the request (KIP-320).',

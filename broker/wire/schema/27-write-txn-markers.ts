@@ -6,6 +6,7 @@ export const writeTxnMarkers = api({
   name: 'WriteTxnMarkers',
   doc: 'Writes transaction markers to partitions.',
   versions: '1-2',
+  hasRemovedVersions: true,
   flexible: '1+',
   internal: true,
   notes: { 2: 'Adds the version of the transaction protocol (KIP-1228).' },

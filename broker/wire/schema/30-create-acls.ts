@@ -6,6 +6,7 @@ export const createAcls = api({
   name: 'CreateAcls',
   doc: 'Creates ACLs.',
   versions: '1-3',
+  hasRemovedVersions: true,
   flexible: '2+',
   notes: { 1: 'Adds resource pattern types (KIP-290).', 3: 'Supports users as resources (KIP-373).' },
   errors: ['CLUSTER_AUTHORIZATION_FAILED', 'SECURITY_DISABLED', 'INVALID_REQUEST', 'NOT_CONTROLLER'],

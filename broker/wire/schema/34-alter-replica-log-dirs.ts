@@ -6,6 +6,7 @@ export const alterReplicaLogDirs = api({
   name: 'AlterReplicaLogDirs',
   doc: 'Moves replicas between the log directories of a broker.',
   versions: '1-2',
+  hasRemovedVersions: true,
   flexible: '2+',
   notes: { 1: 'The response is sent before the client is throttled (KIP-219).' },
   errors: [

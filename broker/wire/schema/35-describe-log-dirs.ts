@@ -6,6 +6,7 @@ export const describeLogDirs = api({
   name: 'DescribeLogDirs',
   doc: 'Returns the sizes of the log directories and replicas of a broker.',
   versions: '1-5',
+  hasRemovedVersions: true,
   flexible: '2+',
   notes: {
     1: 'The response is sent before the client is throttled (KIP-219).',

@@ -6,6 +6,7 @@ export const createDelegationToken = api({
   name: 'CreateDelegationToken',
   doc: 'Creates a delegation token, with which a client can authenticate as the owner (KIP-48).',
   versions: '1-3',
+  hasRemovedVersions: true,
   flexible: '2+',
   notes: { 3: 'Supports tokens for other users (KIP-373).' },
   errors: [

@@ -6,6 +6,7 @@ export const renewDelegationToken = api({
   name: 'RenewDelegationToken',
   doc: 'Renews a delegation token.',
   versions: '1-2',
+  hasRemovedVersions: true,
   flexible: '2+',
   errors: [
     'DELEGATION_TOKEN_AUTH_DISABLED',

@@ -6,6 +6,7 @@ export const expireDelegationToken = api({
   name: 'ExpireDelegationToken',
   doc: 'Changes the expiry time of a delegation token, or expires it immediately.',
   versions: '1-2',
+  hasRemovedVersions: true,
   flexible: '2+',
   errors: [
     'DELEGATION_TOKEN_AUTH_DISABLED',

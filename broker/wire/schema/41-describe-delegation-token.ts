@@ -6,6 +6,7 @@ export const describeDelegationToken = api({
   name: 'DescribeDelegationToken',
   doc: 'Lists delegation tokens.',
   versions: '1-3',
+  hasRemovedVersions: true,
   flexible: '2+',
   notes: { 3: 'Adds the requester of the token (KIP-373).' },
   errors: ['DELEGATION_TOKEN_AUTH_DISABLED', 'DELEGATION_TOKEN_REQUEST_NOT_ALLOWED'],

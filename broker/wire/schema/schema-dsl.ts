@@ -91,6 +91,8 @@ export interface ApiDefinition {
   readonly doc: string
   /** Supported versions, for example `'0-6'`. */
   readonly versions: string
+  /** True if the codec also has the lower versions, which Kafka 4.0 has removed (KIP-896). */
+  readonly hasRemovedVersions?: boolean
   /** The flexible versions, for example `'3+'`, or `'none'`. */
   readonly flexible: string
   /** True if only brokers and controllers send this request. */

@@ -6,7 +6,7 @@
  * `steps/` gives their commands an effect, and `docker/` prepares the services that Loupe does not run.
  * `broker/launch/deployment.ts` says how the listeners of a file stand beside Loupe's own.
  */
-import { type ContainerOptions, type KafkaRelease } from '#broker'
+import { answersRemovedVersions, type ContainerOptions, type KafkaRelease } from '#broker'
 import { isIpv4Address } from '#broker/base/ip-address'
 import { type ListenerSettings, type ScramUser } from '#broker/cluster/node-security'
 import { createContainerListener } from '#broker/launch/container-access'
@@ -215,8 +215,12 @@ function describeBrokers(
 ): string[] {
   const racks = brokers.flatMap(({ properties }) => properties.use('broker.rack') || [])
   const hasRacks = racks.length === brokers.length
+  const limit =
+    release && answersRemovedVersions(release)
+      ? ' Old clients can use every request version, except for Produce and Fetch with the record formats from before Kafka 0.11.'
+      : ''
   notes.take(
-    `${plural(brokers.length, 'broker')} (${brokers.map(({ name }) => name).join(', ')})${release ? `, as Kafka ${release}` : ''}${hasRacks ? `, in the racks ${racks.join(', ')}` : ''}.`,
+    `${plural(brokers.length, 'broker')} (${brokers.map(({ name }) => name).join(', ')})${release ? `, as Kafka ${release}` : ''}${hasRacks ? `, in the racks ${racks.join(', ')}` : ''}.${limit}`,
   )
   if (!hasRacks && racks.length > 0) notes.leaveOut('broker.rack: not every broker has one.')
   const ids = listBrokerIds(brokers)
