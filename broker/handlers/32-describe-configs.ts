@@ -1,5 +1,4 @@
 import { unreachable } from '../base/assert.ts'
-import { CONFIG_SOURCES } from '../config/definition.ts'
 import {
   type DescribedConfig,
   describeBrokerConfigs,
@@ -59,7 +58,6 @@ function describeResource(
       name: config.name,
       value: config.value,
       readOnly: config.isReadOnly,
-      isDefault: isDefault(config, resourceType),
       configSource: config.source,
       isSensitive: config.isSensitive,
       synonyms: request.includeSynonyms ? config.synonyms : [],
@@ -72,13 +70,6 @@ function describeResource(
     const code = errorCode(error.errorName)
     return { errorCode: code, errorMessage: error.message, resourceType, resourceName, configs: [] }
   }
-}
-
-/** For v0, a config of a topic is a default unless the topic overrides it. */
-function isDefault({ source }: DescribedConfig, resourceType: number): boolean {
-  return resourceType === CONFIG_RESOURCE.TOPIC
-    ? source !== CONFIG_SOURCES.DYNAMIC_TOPIC
-    : source === CONFIG_SOURCES.DEFAULT
 }
 
 function describeResourceConfigs(

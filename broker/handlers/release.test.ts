@@ -91,15 +91,6 @@ describe('a cluster that advertises an older release', () => {
     ).toMatchObject({
       topics: [{ partitions: [{ oldStyleOffsets: [1] }] }],
     })
-    const resource = {
-      resourceType: 2,
-      resourceName: 'old',
-      configurationKeys: ['retention.ms', 'segment.ms'],
-    }
-    const { results } = await fixture.call(describeConfigs, { resources: [resource] }, oldest)
-    expect(results[0]?.configs.flatMap(({ name, isDefault }) => (isDefault ? [] : name))).toEqual([
-      'retention.ms',
-    ])
     await fixture.stop()
     const { fixture: newer } = await startAndGetApiVersions('4.0')
     await expect(newer.call(describeConfigs, { resources: [] }, { version: 0 })).rejects.toThrow()

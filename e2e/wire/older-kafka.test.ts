@@ -19,6 +19,7 @@ import { runInProcess } from '../../electron/testing/run-in-process.ts'
 import { JOBS, type Situation } from '../../electron/testing/sick/sick-jobs.ts'
 import { GROUP_IDS, SickTopic, TOPIC } from '../../electron/testing/sick/sick-topic.ts'
 import { type OlderCluster, startOlderCluster } from '../interop/older-cluster.ts'
+import { askInRemovedVersions } from '../interop/removed-versions.ts'
 
 const JARS = process.env['LOUPE_OLDER_KAFKA']
 const SIZE = { topicCount: 20, recordCount: 400, schemaIdCount: 10, recordAgeMs: 2 * DAY_MS }
@@ -76,6 +77,16 @@ describe.each([
       await topic.fill(() => false)
     }, scaleTimeout(240_000))
     afterAll(() => resources.disposeAsync())
+
+    // With ZooKeeper, only the controller creates topics.
+    if (!hasZooKeeper)
+      it('answers the removed request versions as the local cluster of that release does', async () => {
+        const local = await startTestCluster({ brokers: 1, kafkaVersion: release })
+        resources.defer(() => local.stop())
+        expect(await askInRemovedVersions([local.bootstrap])).toEqual(
+          await askInRemovedVersions(cluster.bootstrap.split(',')),
+        )
+      })
 
     /** Runs the jobs of the simulation in one Loupe, which reaches the brokers through their proxies. */
     async function runSickJobs(situation: Partial<Situation>, signal: AbortSignal): Promise<void> {

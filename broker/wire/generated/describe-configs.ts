@@ -170,7 +170,7 @@ export interface DescribeConfigsResponseConfig {
   readonly value: string | null
   /** Whether the config is read-only. A read-only config cannot be changed while the broker is running. (v0+) */
   readonly readOnly: boolean
-  /** Whether the config has its default value. (v0) */
+  /** Whether the config has its default value. Kafka 3 never sets it. (v0) */
   readonly isDefault: boolean
   /** Source of the value: 1 topic, 2 broker, 3 default for all brokers, 4 server.properties, 5 default, 6 broker logger, 7 client metrics, 8 group. (v1+) */
   readonly configSource: number

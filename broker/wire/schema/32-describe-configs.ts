@@ -63,7 +63,9 @@ export const describeConfigs = api({
               '0+',
               'Whether the config is read-only. A read-only config cannot be changed while the broker is running.',
             ),
-            isDefault: bool('0', 'Whether the config has its default value.', { ignorable: true }),
+            isDefault: bool('0', 'Whether the config has its default value. Kafka 3 never sets it.', {
+              ignorable: true,
+            }),
             configSource: int8(
               '1+',
               'Source of the value: 1 topic, 2 broker, 3 default for all brokers, 4 server.properties, 5 default, 6 broker logger, 7 client metrics, 8 group.',
