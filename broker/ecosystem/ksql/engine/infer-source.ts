@@ -40,7 +40,7 @@ export const FORMATS_BY_SCHEMA = { AVRO: 'AVRO', JSON: 'JSON_SR', PROTOBUF: 'PRO
 const HINTS = [
   [
     /\.data\.(VariableScale)?Decimal"/,
-    'A decimal is base64 by default. For numbers, set decimal.handling.mode=double in Debezium.',
+    'A decimal is base64 by default. Set decimal.handling.mode=string in Debezium, and declare the column as DECIMAL.',
   ],
   [/\.(data|time)\.Date"/, 'A date is a number of days. FROM_DAYS(CAST(… AS INT)) converts it.'],
 ] as const
