@@ -152,6 +152,15 @@ it('rounds a quotient, and stops at an error instead of writing NULL', async () 
   expect(await failureOf(tables.rowsOf('R'))).toContain('Division by zero')
 })
 
+it('computes a standard deviation, and cuts no list', async () => {
+  const { tables } = await captureSales()
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  const query = 'SELECT shop, STDDEV_SAMP(cents) AS s, COLLECT_LIST(cents) AS items FROM sales GROUP BY shop'
+  await tables.run(`CREATE TABLE r AS ${query}`, { 'ksql.functions.collect_list.limit': '2' })
+  const message = await failureOf(tables.rowsOf('R'))
+  expect(await followAdvice(tables, message, query)).toEqual([['a', 10, [10, 20, 30]]])
+})
+
 /** Runs the query with the setting that the message advises. */
 async function followAdvice(tables: CapturedTables, message: string, query: string) {
   const [, name = '', value] = /SET '(.*?)' = '(.*?)'/.exec(message) ?? expect.unreachable(message)

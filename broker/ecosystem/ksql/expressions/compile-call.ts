@@ -131,12 +131,13 @@ export function bindCall<Code>(
     const isColumn = node.kind === 'column' && isSameType(converted.type, term.type)
     return { ...converted, evaluate: isColumn ? converted.evaluate : guard(converted, context.scope) }
   })
-  const { nowMs = Date.now, properties = {} } = context.scope
+  const { nowMs = Date.now, properties = {}, followsSql } = context.scope
   const facts: Omit<Call, 'resultType'> = {
     types: args.map(({ type }) => type),
     constants: args.map(({ constant }) => constant),
     nowMs,
     properties,
+    followsSql,
   }
   const type = withSpan(
     span,

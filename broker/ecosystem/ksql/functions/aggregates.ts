@@ -293,12 +293,18 @@ function variance(finish: (variance: number) => number): Aggregation {
   }
 }
 
-function collect({ resultType, properties }: Call, kind: 'list' | 'set'): Aggregation {
+function collect({ resultType, properties, followsSql }: Call, kind: 'list' | 'set'): Aggregation {
   const limit = Number(properties[`ksql.functions.collect_${kind}.limit`] ?? MAX_COLLECTED)
-  const add = (items: List, value: SqlValue): List =>
-    items.length >= limit || (kind === 'set' && items.some((item) => areEqual(item, value)))
-      ? items
-      : [...items, value]
+  const add = (items: List, value: SqlValue): List => {
+    if (kind === 'set' && items.some((item) => areEqual(item, value))) return items
+    if (items.length < limit) return [...items, value]
+    if (!followsSql) return items
+    throw new KsqlError(
+      `A group has more than ${limit} values. To keep more, run SET 'ksql.functions.collect_${kind}.limit' = '${limit * 10}'; before the query.`,
+      undefined,
+      { code: 'advised' },
+    )
+  }
   const subtract = (items: List, value: SqlValue) => {
     const index = items.findLastIndex((item) => areEqual(item, value))
     return index < 0 ? items : items.toSpliced(index, 1)

@@ -10,6 +10,8 @@ export interface Call {
   readonly constants: readonly (SqlValue | undefined)[]
   readonly nowMs: () => number
   readonly properties: Readonly<Record<string, unknown>>
+  /** True in a query on a typed captured source. */
+  readonly followsSql?: boolean | undefined
 }
 
 /** The signature of a variant guarantees the types of the values, so an implementation declares them as it needs them. */

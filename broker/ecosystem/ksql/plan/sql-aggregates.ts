@@ -26,9 +26,12 @@ export function compileSqlAggregate(
   inputs: Layout,
   context: PlanContext & { readonly isTable: boolean },
 ): CompiledAggregate {
-  const own = compileAggregate(call, scopeOf(inputs, context))
-  const takesRowsBack = context.followsSql && context.isTable && /^(MIN|MAX|COUNT_DISTINCT)$/.test(call.name)
-  if (takesRowsBack || call.isStandard) return compileValueCounts(call, own, scopeOf(inputs, context))
+  // In ksqlDB, STDDEV_SAMP is the variance.
+  const name = context.followsSql && call.name === 'STDDEV_SAMP' ? 'STDDEV_SAMPLE' : call.name
+  const own = compileAggregate({ ...call, name }, scopeOf(inputs, context))
+  const countsValues = name === 'COUNT_DISTINCT' || (context.isTable && (name === 'MIN' || name === 'MAX'))
+  if ((context.followsSql && countsValues) || call.isStandard)
+    return compileValueCounts(call, own, scopeOf(inputs, context))
   if (!context.followsSql || (call.name !== 'SUM' && call.name !== 'AVG')) return own
   // A wider type has the same values, so the rows need no conversion.
   const scope = scopeOf(
