@@ -15,13 +15,16 @@ import type { ExportRow } from './export-row.ts'
 
 const JSON_SCALAR = jsonStringsOr(/-?\d[\d.eE+-]*/)
 
-/** Takes the rows of one topic. A tombstone has no value that shows what its key contains, so its key is treated like the earlier ones. */
+/** Takes the rows of one topic. A tombstone has no value that shows what its key contains, so its key is treated like the earlier ones, and masked if there are none. */
 export function createCopyMasker(): (row: ExportRow, masked: ExportRow) => ExportRow {
   let hasHiddenKeys = false
+  let hasSeenValue = false
   return (row, masked) => {
     const result = maskCopies(row, masked)
     hasHiddenKeys ||= result.key.text !== masked.key.text
-    const isKeyUnknown = hasHiddenKeys && row.value.kind === 'null' && row.key.kind !== 'null'
+    hasSeenValue ||= row.value.kind !== 'null'
+    const isKeyUnknown =
+      (hasHiddenKeys || !hasSeenValue) && row.value.kind === 'null' && row.key.kind !== 'null'
     return isKeyUnknown ? { ...result, key: { ...result.key, kind: 'text', text: MASK } } : result
   }
 }
