@@ -579,6 +579,8 @@ export const messages = {
     input: z.object({
       connectionId: ConnectionId,
       schemaKey: SchemaKey,
+      /** Selects the context of the id. */
+      topic: z.string().optional(),
       names: z.array(z.string()).max(100).optional(),
     }),
     output: z.array(DeclaredField),

@@ -30,6 +30,8 @@ export const EncodingSchema = z
   .object({
     /** The schema id in the schema registry. */
     id: z.number().int(),
+    /** A context, such as `.staging`. Without it, the id means what it means to the readers of the topic. */
+    context: z.string().max(4_096).optional(),
     /**
      * The full name of a Protobuf message; null selects the first message of the schema. Always null for other schema
      * formats.

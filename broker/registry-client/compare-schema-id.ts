@@ -1,17 +1,23 @@
 import { nullIfNotFound } from '../http/service-error.ts'
 import type { SchemaText } from '../serde/schema-codec.ts'
+import { findSchemasOfId } from './find-schemas-of-id.ts'
 import type { RegistryClient } from './registry-client.ts'
 
 /** Says what is wrong with an id on the target. Null if nothing is, or if the source does not know the id either. */
 export async function compareSchemaId(
   id: number,
   { source, target }: { readonly source: RegistryClient; readonly target: RegistryClient | null },
+  subjects: readonly string[] = [],
 ): Promise<'missing' | 'different' | null> {
-  const schema = await nullIfNotFound(source.schema(id))
-  if (schema === null) return null
-  const targetSchema = target && (await nullIfNotFound(target.schema(id)))
-  if (targetSchema === null) return 'missing'
-  return withoutSpace(schema) === withoutSpace(targetSchema) ? null : 'different'
+  const read = async (registry: RegistryClient | null) =>
+    (registry && (await nullIfNotFound(findSchemasOfId(registry, id, subjects))))
+      ?.map(({ schema }) => withoutSpace(schema))
+      .join()
+  const text = await read(source)
+  if (text === undefined) return null
+  const targetText = await read(target)
+  if (targetText === undefined) return 'missing'
+  return text === targetText ? null : 'different'
 }
 
 function withoutSpace(schema: SchemaText): string {

@@ -1,6 +1,7 @@
 /** The only client of the Confluent Schema Registry REST API. Other registries implement the same API. */
 import { z } from 'zod'
 import { BoundedCache } from '../base/bounded-cache.ts'
+import type { Clock } from '../base/clock.ts'
 import type { HttpEndpoint } from '../http/http-client.ts'
 import { RequestPacer } from '../http/request-pacer.ts'
 import {
@@ -9,19 +10,21 @@ import {
   type ServiceOptions,
   type ServiceRuntime,
 } from '../http/service-client.ts'
-import { nullIfNotFound, nullIfStatus, ServiceError } from '../http/service-error.ts'
+import { findServiceError, nullIfNotFound, nullIfStatus, ServiceError } from '../http/service-error.ts'
 import type { SchemaText } from '../serde/schema-codec.ts'
 import type { SchemaIdOrGuid } from '../serde/schema-frame.ts'
 import { isApicurioUrl, toApicurioUrl } from './apicurio-url.ts'
 import type { OpenFields } from './open-fields.ts'
 import { toProxyOutage } from './proxy-outage.ts'
-import { qualifyReferences } from './subject-name.ts'
+import { DEFAULT_CONTEXT, parseSubject, qualifyReferences } from './subject-name.ts'
 import { SchemaReply, VersionReply, type WholeSchema } from './whole-schema.ts'
 
 const MAX_PACERS = 64
 const MAX_CACHED_SCHEMAS = 5_000
 /** Counts the direct and the indirect references of one schema. */
 const MAX_REFERENCES = 1_000
+/** After this time, a registry may have gained its first context. */
+const CONTEXTS_FRESH_MS = 5_000
 const MEDIA_TYPE = 'application/vnd.schemaregistry.v1+json'
 /** Every registry has these routes, so it answers for a missing schema with a code from 40401 on. */
 const SCHEMA_LOOKUP = /^(schemas\/ids\/\d+|subjects\/[^/]+\/versions\/[^/?]+)(\?|$)/
@@ -44,6 +47,12 @@ export interface RegistryEndpoint extends HttpEndpoint {
   readonly isBuiltIn?: boolean
   /** Changes when schema ids can get another meaning. Caches use the whole endpoint as their key. */
   readonly dataId?: string
+}
+
+interface IdLookup {
+  readonly subject?: string | undefined
+  readonly withDeleted?: boolean
+  readonly signal?: AbortSignal | undefined
 }
 
 interface Definition extends Omit<SchemaText, 'references'> {
@@ -82,7 +91,9 @@ export function subjectPath(subject: string): string {
 export class RegistryClient extends ServiceClient {
   /** Apicurio's own API, which knows what its Confluent API leaves out. Null for any other registry. */
   readonly apicurio: ServiceClient | null
-  readonly #schemas = new BoundedCache<SchemaIdOrGuid, Promise<ResolvedSchema>>(MAX_CACHED_SCHEMAS)
+  readonly #schemas = new BoundedCache<string, Promise<ResolvedSchema>>(MAX_CACHED_SCHEMAS)
+  readonly #clock: Clock
+  #contexts: { readonly mayExist: Promise<boolean>; readonly askedAtMs: number } | null = null
 
   constructor(
     runtime: ServiceRuntime,
@@ -104,6 +115,7 @@ export class RegistryClient extends ServiceClient {
             (url) => new RequestPacer(runtime.clock, { isLimited: CONFLUENT_CLOUD.test(url) }),
           ),
     })
+    this.#clock = runtime.clock
     const ownApi = { ...endpoint, url: toApicurioUrl(endpoint.url) }
     this.apicurio = isApicurioUrl(endpoint.url)
       ? new ServiceClient(runtime, ownApi, { ...options, name: 'Apicurio Registry', failsOver: true })
@@ -118,15 +130,38 @@ export class RegistryClient extends ServiceClient {
     return toProxyOutage(this.label, error)
   }
 
-  /** The result is cached, because an id always refers to the same schema. */
-  schema(key: SchemaIdOrGuid): Promise<ResolvedSchema> {
-    return this.#schemas.getOrCreate(key, () => this.fetchSchema(key))
+  /**
+   * As Confluent's deserializers do, it sends the subject with an id. The registry then answers from the context in which this subject
+   * has the id, or else from the default context. The result is cached, because an id never changes its schema within a context.
+   */
+  schema(key: SchemaIdOrGuid, subject?: string): Promise<ResolvedSchema> {
+    return this.#schemas.getOrCreate(`${key} ${subject ?? ''}`, () => this.fetchSchema(key, subject))
   }
 
   /** Like `schema`, for a caller that must notice a deletion. */
-  async fetchSchema(key: SchemaIdOrGuid): Promise<ResolvedSchema> {
-    const path = `schemas/${typeof key === 'number' ? 'ids' : 'guids'}/${key}`
-    return this.#resolve(await this.request(SchemaReply, { path }), '')
+  async fetchSchema(key: SchemaIdOrGuid, subject?: string): Promise<ResolvedSchema> {
+    const reply = await (typeof key === 'number'
+      ? this.#askForId(SchemaReply, `${key}`, { subject })
+      : this.request(SchemaReply, { path: `schemas/guids/${key}` }))
+    // The references are relative to the context of the schema, which the response does not name.
+    const needsContext = reply.references.length > 0 && (await this.mayHaveContexts())
+    const versions = needsContext
+      ? await nullIfStatus([403, 404], this.listSubjectVersions(key, { subject, withDeleted: true }))
+      : null
+    return this.#resolve(reply, versions?.[0]?.subject ?? subject ?? '')
+  }
+
+  /** False if the registry has only the default context, so that no subject changes the meaning of an id. Never rejects. */
+  mayHaveContexts(): Promise<boolean> {
+    const nowMs = this.#clock.monotonicMs()
+    if (this.#contexts === null || nowMs - this.#contexts.askedAtMs > CONTEXTS_FRESH_MS) {
+      const mayExist = this.request(z.array(z.string()), { path: 'contexts', expectedStatuses: [501] }).then(
+        (names) => names.some((name) => /[^:.]/.test(name)),
+        (error: unknown) => ![404, 405, 501].includes(findServiceError(error)?.status ?? 0),
+      )
+      this.#contexts = { mayExist, askedAtMs: nowMs }
+    }
+    return this.#contexts.mayExist
   }
 
   async version(subject: string, version: number | 'latest'): Promise<SubjectSchema> {
@@ -156,16 +191,16 @@ export class RegistryClient extends ServiceClient {
     }
   }
 
-  /** Returns the subject versions that use the schema with this id or GUID. */
+  /** Returns the subject versions that use the schema with this id or GUID. `subject` selects the context, as for `schema`. */
   async listSubjectVersions(
     key: SchemaIdOrGuid,
-    signal?: AbortSignal,
+    options: IdLookup = {},
   ): Promise<z.infer<typeof SubjectVersion>[]> {
-    const list = (path: string) => this.request(z.array(SubjectVersion), { path, signal })
-    if (typeof key === 'number') return list(`schemas/ids/${key}/versions`)
+    const { signal } = options
+    if (typeof key === 'number') return this.#askForId(z.array(SubjectVersion), `${key}/versions`, options)
     const [first] = await this.request(ContextIds, { path: `schemas/guids/${key}/ids`, signal })
     if (first === undefined) return []
-    return list(`schemas/ids/${first.id}/versions?subject=${encodeURIComponent(`:${first.context}:`)}`)
+    return this.listSubjectVersions(first.id, { ...options, subject: `:${first.context}:` })
   }
 
   /** Returns the id of the schema with this GUID in the default context, or null if it has none there. */
@@ -196,6 +231,25 @@ export class RegistryClient extends ServiceClient {
     }
     for (const reference of references) await resolve(reference)
     return resolved
+  }
+
+  /** Some registries answer only if the subject has the id, or if the login may read the subject. A dead letter has neither. */
+  async #askForId<Reply>(
+    reply: z.ZodType<Reply>,
+    route: string,
+    { subject, withDeleted, signal }: IdLookup,
+  ): Promise<Reply> {
+    const ask = (parameters: Readonly<Record<string, string>>) => {
+      const query = new URLSearchParams({ ...parameters, ...(withDeleted && { deleted: 'true' }) })
+      return this.request(reply, {
+        path: `schemas/ids/${route}${query.size > 0 ? `?${query.toString()}` : ''}`,
+        signal,
+      })
+    }
+    if (subject === undefined) return ask({})
+    // The default context is no substitute for another one.
+    if (parseSubject(subject).context !== DEFAULT_CONTEXT) return ask({ subject })
+    return (await nullIfStatus([403, 404], ask({ subject }))) ?? ask({})
   }
 
   async #readReferenced({ subject, version }: Reference): Promise<WholeSchema> {

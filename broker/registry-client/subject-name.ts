@@ -40,6 +40,11 @@ export function parseSubject(text: string): QualifiedSubject {
     : { context: match[1] ?? DEFAULT_CONTEXT, name: match[2] ?? '' }
 }
 
+/** Returns the subjects with which the readers of a topic look up an id, that of the values first. */
+export function listTopicSubjects(topic: string): readonly [string, string] {
+  return [`${topic}-value`, `${topic}-key`]
+}
+
 /** Removes an explicit default context from the name, so that each subject has one canonical name. */
 export function normalizeSubject(text: string): string {
   const { context, name } = parseSubject(text)

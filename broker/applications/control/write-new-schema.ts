@@ -63,10 +63,12 @@ async function registerAgain(
   oldId: number,
   { topic, nowMs }: { readonly topic: string; readonly nowMs: number },
 ): Promise<number> {
-  const uses = await registry.listSubjectVersions(oldId)
   const topicSubject = `${topic}-value`
+  const uses = await registry.listSubjectVersions(oldId, { subject: topicSubject })
   const path = `${subjectPath((uses.find(({ subject }) => subject === topicSubject) ?? uses[0])?.subject ?? topicSubject)}/versions`
-  const schema = await registry.request(StoredSchema, { path: `schemas/ids/${oldId}` })
+  const schema = await registry.request(StoredSchema, {
+    path: `schemas/ids/${oldId}?subject=${encodeURIComponent(topicSubject)}`,
+  })
   const { id, version } = await registry.request(z.object({ id: z.number(), version: z.number() }), {
     path,
     body: { ...schema, metadata: { properties: { 'loupe.fault': String(nowMs) } } },

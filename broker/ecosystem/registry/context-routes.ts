@@ -3,7 +3,7 @@ import type { HttpRequest } from '../../http/http-request.ts'
 import type { HttpRoute } from '../../http/http-routes.ts'
 import { DEFAULT_CONTEXT, qualifySubject } from '../../registry-client/subject-name.ts'
 import type { Registry } from './registry.ts'
-import { reply } from './registry-reply.ts'
+import { paginate, reply } from './registry-reply.ts'
 
 /**
  * Returns the routes that manage contexts, and a copy of every route in `routes` with the path prefix `/contexts/NAME`.
@@ -11,7 +11,11 @@ import { reply } from './registry-reply.ts'
  */
 export function contextRoutes(registry: Registry, routes: readonly HttpRoute[]): readonly HttpRoute[] {
   return [
-    { method: 'GET', path: '/contexts', handle: () => reply(registry.state.contexts()) },
+    {
+      method: 'GET',
+      path: '/contexts',
+      handle: (request) => reply(paginate(registry.state.contexts(), request)),
+    },
     {
       method: 'DELETE',
       path: '/contexts/{context}',

@@ -22,10 +22,14 @@ export function isQueryFlagSet({ query }: HttpRequest, name: string): boolean {
 }
 
 /** Paginates a list with the query parameters `offset` and `limit`. */
-export function paginate<Item>(items: readonly Item[], { query }: HttpRequest): readonly Item[] {
+export function paginate<Item>(
+  items: readonly Item[],
+  { query }: HttpRequest,
+  maxCount = Infinity,
+): readonly Item[] {
   const offset = Math.max(0, Number(query.get('offset') ?? 0) || 0)
   const limit = Number(query.get('limit') ?? -1)
-  return limit > 0 ? items.slice(offset, offset + limit) : items.slice(offset)
+  return items.slice(offset, offset + (limit > 0 ? Math.min(limit, maxCount) : maxCount))
 }
 
 /**

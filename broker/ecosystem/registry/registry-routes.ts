@@ -221,6 +221,9 @@ function tagRoute(registry: Registry): HttpRoute {
   }
 }
 
+/** Confluent's default of `schema.search.default.limit` and `schema.search.max.limit`. */
+const MAX_LISTED_SCHEMAS = 1_000
+
 function schemaRoutes(registry: Registry): readonly HttpRoute[] {
   const versionsWithId = (request: HttpRequest) => {
     const id = Number(request.param('id'))
@@ -244,16 +247,16 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
             return isQueryFlagSet(request, 'latestOnly') ? versions.slice(-1) : versions
           })
           .filter(({ ruleSet }) => ruleType === null || hasRuleOfType(ruleSet, ruleType))
-        return reply(paginate(schemas, request).map(toSchemaJson))
+        return reply(paginate(schemas, request, MAX_LISTED_SCHEMAS).map(toSchemaJson))
       },
     },
     {
       method: 'GET',
       path: '/schemas/ids/{id}',
       handle: (request) => {
-        const schema = toUnversionedResponse(registry, request, firstVersionWithId(request))
-        const { context } = parseSubject(registry.resolveSubjectParameter(request.query.get('subject')))
-        const maxId = registry.state.nextId(context) - 1
+        const storedSchema = firstVersionWithId(request)
+        const schema = toUnversionedResponse(registry, request, storedSchema)
+        const maxId = registry.state.nextId(parseSubject(storedSchema.subject).context) - 1
         return reply({ ...schema, ...(isQueryFlagSet(request, 'fetchMaxId') ? { maxId } : {}) })
       },
     },
@@ -286,13 +289,16 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
     {
       method: 'GET',
       path: '/schemas/ids/{id}/subjects',
-      handle: (request) => reply([...new Set(listedVersions(request).map(({ subject }) => subject))].sort()),
+      handle: (request) =>
+        reply(paginate([...new Set(listedVersions(request).map(({ subject }) => subject))].sort(), request)),
     },
     {
       method: 'GET',
       path: '/schemas/ids/{id}/versions',
       handle: (request) =>
-        reply(listedVersions(request).map(({ subject, version }) => ({ subject, version }))),
+        reply(
+          paginate(listedVersions(request), request).map(({ subject, version }) => ({ subject, version })),
+        ),
     },
   ]
 }

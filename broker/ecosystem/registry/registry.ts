@@ -183,16 +183,22 @@ export class Registry {
     return this.state.aliases().get(subject) ?? subject
   }
 
-  /** Returns the versions with this id in the context of a subject, its own first. @throws RegistryError 40403. */
+  /**
+   * Returns the versions with this id in the context of a subject, its own first. A subject without a context is searched in the
+   * default context and then in the others. If it has the id in none, the default context answers. @throws RegistryError 40403.
+   */
   versionsById(id: number, subjectParameter: string | null): readonly StoredSchema[] {
     const subject = this.resolveSubjectParameter(subjectParameter)
-    const { context } = parseSubject(subject)
-    const matchingVersions = [...this.state.versionsInContext(context)].filter(
+    const hasId = (name: string) =>
+      this.state.versions(name, { withDeleted: true }).some((version) => version.id === id)
+    const listNamesakes = () => this.state.contexts().map((context) => qualifySubject(subject, context))
+    const owner = subject === '' || hasId(subject) ? subject : (listNamesakes().find(hasId) ?? subject)
+    const matchingVersions = [...this.state.versionsInContext(parseSubject(owner).context)].filter(
       (storedSchema) => storedSchema.id === id,
     )
     if (matchingVersions.length === 0) throw new RegistryError(40403, `Schema ${id} not found`)
     const rank = (each: StoredSchema) =>
-      Number(each.subject === subject) - Number(isRetiredSubject(each.subject))
+      Number(each.subject === owner) - Number(isRetiredSubject(each.subject))
     return matchingVersions.sort((a, b) => rank(b) - rank(a))
   }
 

@@ -60,11 +60,11 @@ export class SchemaStore {
       })
   }
 
-  byId(id: SchemaIdOrGuid): Promise<FoundSchema> {
-    return this.#find(`id ${id}`, `the id ${id}`, async (registry) => ({
+  byId(id: SchemaIdOrGuid, subject: string): Promise<FoundSchema> {
+    return this.#find(`id ${id} ${subject}`, `the id ${id}`, async (registry) => ({
       id: typeof id === 'number' ? id : 0,
       version: undefined,
-      schema: await registry.fetchSchema(id),
+      schema: await registry.fetchSchema(id, subject),
     }))
   }
 
@@ -105,10 +105,10 @@ export class SchemaStore {
   }
 
   /** Returns a payload as JSON text. @throws PayloadError if it has no schema or does not fit it. */
-  async decode(bytes: Buffer): Promise<string> {
+  async decode(bytes: Buffer, subject: string): Promise<string> {
     const frame = readSchemaFrame(bytes)
     if (frame === null) throw new PayloadError('It does not start with the id of a schema.')
-    return (await this.byId(frame.key)).codec.decode(bytes.subarray(frame.sizeBytes))
+    return (await this.byId(frame.key, subject)).codec.decode(bytes.subarray(frame.sizeBytes))
   }
 
   #expire(): void {

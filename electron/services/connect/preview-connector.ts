@@ -279,12 +279,15 @@ async function suggestConverters(
 ) {
   const registry = address.schemaRegistry && openRegistry(address.schemaRegistry)
   // An id that the registry does not know is part of other binary data.
-  const findSchemaType = async (id: number) => (await registry?.schema(id).catch(() => null))?.type ?? null
+  const findSchemaType = async (id: number, subject: string) =>
+    (await registry?.schema(id, subject).catch(() => null))?.type ?? null
   const choices = (['key', 'value'] as const).map(async (part) => {
     const setting = `${part}.converter`
     const payloads = samples.map((sample) => sample[part])
     if (fitsNumberConverter(config[setting] ?? '', payloads)) return []
-    const choice = await suggestConverter(setting, payloads, findSchemaType)
+    const choice = await suggestConverter(setting, payloads, (id) =>
+      findSchemaType(id, `${samples[0]?.topic}-${part}`),
+    )
     return choice === null ? [] : [{ ...choice, part, setting }]
   })
   return (await Promise.all(choices)).flat()

@@ -129,7 +129,7 @@ export class CopyService {
           import('../shared/payloads/schema-decoders.ts'),
         ])
         this.#schemasFor ??= createSchemaCache(this.#options.clock, null)
-        const decoders = this.#schemasFor(this.#options.access.address(connectionId))
+        const decoders = this.#schemasFor(this.#options.access.address(connectionId), topic)
         if (decoders === null) throw new AppError('not-found', 'The connection has no schema registry.')
         const schemas = new RegistrySchemas(decoders, topic, {})
         await schemas.load(id)

@@ -2,9 +2,13 @@
 
 import type { KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
+import { listSubjects } from '#broker/registry-client/list-subjects'
+import type { RegistryClient } from '#broker/registry-client/registry-client'
+import { listTopicSubjects, parseSubject } from '#broker/registry-client/subject-name'
 import { ThreadClient } from '../shared/cluster/client-cache.ts'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { readsValueFields } from '../shared/payloads/latest-schemas.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { type FileReader, openFileReader } from './files/file-source.ts'
 import { chooseImportFormat } from './files/import-format.ts'
 import { PayloadReader } from './payload-reader.ts'
@@ -92,12 +96,25 @@ export async function openSource(
 }
 
 /** Returns the options of a `RecordConverter` that concern the registries. */
-export function describeRegistries({ sourceAddress, targetAddress }: PlanCall) {
+export async function describeRegistries(
+  { spec, sourceAddress, targetAddress }: PlanCall,
+  signal: AbortSignal,
+) {
   const registry = targetAddress?.schemaRegistry ?? null
   const source = sourceAddress?.schemaRegistry
   // Two tunnels can reach different registries under one URL, so the whole endpoint must be equal.
-  return {
-    registry,
-    isSameRegistry: registry !== null && JSON.stringify(registry) === JSON.stringify(source),
-  }
+  if (registry === null || JSON.stringify(registry) !== JSON.stringify(source))
+    return { registry, isSameRegistry: false }
+  const topics = [spec.source, spec.target].flatMap((side) => (side.type === 'topic' ? side.topic : []))
+  // A copy within one registry needs no answer from it.
+  const differs = await differInContext(openRegistry(registry), topics, signal).catch(() => false)
+  return { registry, isSameRegistry: !differs }
+}
+
+/** Each context is a registry of its own, in which an id can mean another schema. */
+async function differInContext(registry: RegistryClient, topics: readonly string[], signal: AbortSignal) {
+  if (new Set(topics).size < 2 || !(await registry.mayHaveContexts())) return false
+  const subjects = topics.flatMap(listTopicSubjects)
+  const { names } = await listSubjects(registry, { withDeleted: true, signal })
+  return names.some((name) => !subjects.includes(name) && subjects.includes(parseSubject(name).name))
 }

@@ -52,7 +52,7 @@ interface PlanContext {
 export async function planCopy(request: PlanCall, context: PlanContext) {
   const { spec } = request
   const { target } = spec
-  const registries = describeRegistries(request)
+  const registries = await describeRegistries(request, context.signal)
   const inspection =
     target.type === 'topic'
       ? inspectTarget(target, {

@@ -34,7 +34,7 @@ export async function planTargetWrite(
   const sample = await readTopicSample(client, topic, signal)
   const plan = withPartitioner(planWrite(sample, facts.configs), partitioner)
   if (registry === null || schemaMode !== 'map') return plan
-  const schemas = new SchemaDecoders(openRegistry(registry), systemRuntime.clock)
+  const schemas = new SchemaDecoders(openRegistry(registry), systemRuntime.clock).forTopic(topic)
   const withTypes = async (part: PayloadPart): Promise<PartPlan> => {
     if (plan.isEmpty) {
       // A registry that does not answer must not block a copy that needs no schemas.

@@ -92,7 +92,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     signal,
   })
   const { reader, payloads } = await open(sink.start)
-  const registries = describeRegistries(call)
+  const registries = await describeRegistries(call, signal)
   const needsPlan = source.type === 'file' && decisions.newTopic === null && !call.isCancelled
   const writePlan =
     decisions.writePlan ??
@@ -125,7 +125,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     for (const id of decisions.valueSchemaIds) await converter.mapper.mapAhead(id, 'value')
   }
   const subjects = await registerSubjects(call.isCancelled ? [] : (decisions.newSubjects ?? []), {
-    ...describeRegistries(call),
+    ...registries,
     findClusterId: async () => decisions.targetClusterId,
     target,
     payloads,

@@ -109,7 +109,8 @@ export class RecordConverter {
     this.fitter = new TopicFitter(writePlan, allow)
     this.#formats = { key: chooseImportFormat(target, 'key'), value: chooseImportFormat(target, 'value') }
     this.#targetSchemas =
-      registry && SchemaDecoders.open({ schemaRegistry: options.registry }, systemRuntime.clock)
+      registry &&
+      SchemaDecoders.open({ schemaRegistry: options.registry }, systemRuntime.clock).forTopic(target.topic)
     this.#mapper =
       registry && source && !isSameRegistry
         ? new SchemaMapper({

@@ -3,6 +3,7 @@ import { BoundedCache } from '#broker/base/bounded-cache'
 import { findSubject } from '#broker/registry-client/find-subject'
 import { listLostFields, withoutFields } from '#broker/registry-client/open-fields'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
+import { parseSubject } from '#broker/registry-client/subject-name'
 import type { RegisteredVersion, WholeSchema } from '#broker/registry-client/whole-schema'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
@@ -183,9 +184,9 @@ export class SchemaMapper {
     )
     if (subject !== `${topic}-${part}` || sourceSubject === null || /-(key|value)$/.test(sourceSubject))
       return subject
-    return sourceSubject.startsWith(`${source.topic}-`)
-      ? topic + sourceSubject.slice(source.topic.length)
-      : sourceSubject
+    // The readers of the target look for an id in its own subjects, or in the default context.
+    const { name } = parseSubject(sourceSubject)
+    return name.startsWith(`${source.topic}-`) ? topic + name.slice(source.topic.length) : name
   }
 
   /** @throws AppError with code `invalid-input` if the subject does not accept the schema. */

@@ -3,6 +3,7 @@ import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { nullIfStatus } from '#broker/http/service-error'
 import { compileConditions } from '#broker/registry-client/cel-conditions'
+import { parseSubject } from '#broker/registry-client/subject-name'
 import { listConditions } from '#broker/registry-client/write-rules'
 import type { AnySchemas, SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
@@ -47,7 +48,11 @@ export function openRegistrySchemas(
   options: RegistryOptions = {},
 ): RegistrySchemas | null {
   return registries?.schemaRegistry || registries?.glue
-    ? new RegistrySchemas(SchemaDecoders.open(registries, systemRuntime.clock), topic, options)
+    ? new RegistrySchemas(
+        SchemaDecoders.open(registries, systemRuntime.clock).forTopic(topic),
+        topic,
+        options,
+      )
     : null
 }
 
@@ -101,7 +106,8 @@ export class RegistrySchemas implements SourceSchemas {
   /** Call `load` first. */
   loadPortable(id: SchemaIdOrGuid): Promise<PortableSchema> {
     const names = this.findSubjects(id)?.names ?? []
-    const subject = names.find((name) => name.startsWith(`${this.topic}-`)) ?? names[0] ?? null
+    const subject =
+      names.find((name) => parseSubject(name).name.startsWith(`${this.topic}-`)) ?? names[0] ?? null
     return this.#decoders.fetch(id).then((schema) => ({ ...schema, subject }))
   }
 

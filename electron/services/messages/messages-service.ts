@@ -109,8 +109,8 @@ export function createMessagesService(
     readValue: ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.readValue({ ...access.address(connectionId), address, formats }, context),
     prepare: async ({ connectionId }, context) => records.logIn(access.address(connectionId), context),
-    fields: async ({ connectionId, schemaKey, names = [] }, context) =>
-      records.fields({ ...access.address(connectionId), schemaKey, names }, context),
+    fields: async ({ connectionId, schemaKey, topic, names = [] }, context) =>
+      records.fields({ ...access.address(connectionId), schemaKey, topic, names }, context),
     histogram: (input, { signal }) => {
       const topics = 'topics' in input ? input.topics : [input.topic]
       return withAppErrors(`Reading the offsets of ${formatNames(topics)}`, () =>

@@ -69,7 +69,11 @@ export const readerContract = {
     fields: query({
       doc: 'Same as messages.fields.',
       input: z.custom<
-        ClusterAddress & { readonly schemaKey: SchemaKey; readonly names: readonly string[] }
+        ClusterAddress & {
+          readonly schemaKey: SchemaKey
+          readonly topic: string | undefined
+          readonly names: readonly string[]
+        }
       >(),
       output: z.custom<DeclaredField[]>(),
     }),

@@ -1,5 +1,6 @@
 /** Reads the complete key and value of one record for the record inspector panel. */
 
+import { parseSubject } from '#broker/registry-client/subject-name'
 import type { Masker } from '#broker/serde/masker'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
@@ -158,8 +159,11 @@ async function describeSchema(
   const unknownSchema = { key, isInHeader, type: null, subject: null, version: null, message: null }
   if ('reason' in decoder) return unknownSchema
   // Ignore a failed subject lookup, because the payload is useful without a subject.
-  const versions = isVendorKey(key) ? [] : await schemas?.registry.listSubjectVersions(key).catch(() => [])
-  const subjectVersion = versions?.findLast(({ subject }) => subject === `${topic}-${part}`) ?? versions?.[0]
+  const versions = isVendorKey(key)
+    ? []
+    : await schemas?.registry.listSubjectVersions(key, decoder).catch(() => [])
+  const subjectVersion =
+    versions?.findLast(({ subject }) => parseSubject(subject).name === `${topic}-${part}`) ?? versions?.[0]
   return {
     ...unknownSchema,
     type: decoder.schema.type,

@@ -39,7 +39,7 @@ export interface RecordsServiceOptions {
   /** Returns the client for a cluster. Clients are cached by address. */
   readonly clientFor: (address: ClusterAddress) => KafkaClient
   /** Returns the schema decoders for a cluster, or null if it has no schema registry. */
-  readonly schemasFor: (address: ClusterAddress) => SchemaDecoders | null
+  readonly schemasFor: (address: ClusterAddress, topic: string | undefined) => SchemaDecoders | null
   readonly spareThreads?: SpareThreads
 }
 
@@ -52,10 +52,10 @@ function createMasker({ masking, isAssistant, placeholderKey }: ClusterAddress):
 }
 
 export function createRecordsService(options: RecordsServiceOptions): RecordsService {
-  const dependenciesFor = (address: ClusterAddress) => ({
+  const dependenciesFor = (address: ClusterAddress, topic?: string) => ({
     isRemote: address.linkId !== undefined,
     client: options.clientFor(address),
-    schemas: options.schemasFor(address),
+    schemas: options.schemasFor(address, topic),
     masker: createMasker(address),
     isAssistant: address.isAssistant === true,
     untaggedMasker: address.isAssistant
@@ -137,21 +137,21 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         if (!signal.aborted) throw toAppError(error, describeRead(input))
       }
     },
-    fields: async ({ schemaKey, names, ...address }) => {
-      const decoder = await options.schemasFor(address)?.load(schemaKey)
+    fields: async ({ schemaKey, names, topic, ...address }) => {
+      const decoder = await options.schemasFor(address, topic)?.load(schemaKey)
       if (decoder === undefined || 'reason' in decoder)
         throw new AppError('unsupported', decoder?.reason ?? 'The connection has no schema registry.')
       return listFieldsOfMessage(decoder, names)
     },
     get: ({ address, formats, ...cluster }, { signal }) =>
       withAppErrors(`Reading ${formatRecordAddress(address)}`, async () => {
-        const { client, schemas, masker } = dependenciesFor(cluster)
+        const { client, schemas, masker } = dependenciesFor(cluster, address.topic)
         return readDetail(client, address, { runtime: options, signal, formats, schemas, masker })
       }),
     readValue: async function* ({ address, formats, ...cluster }, { signal }) {
       const payload = await withAppErrors(`Reading ${formatRecordAddress(address)}`, async () => {
         const { record } = await findRecord(options.clientFor(cluster), address, { runtime: options, signal })
-        const { schemas, masker } = dependenciesFor(cluster)
+        const { schemas, masker } = dependenciesFor(cluster, address.topic)
         const payloadReader = await createPayloadReader(record, {
           topic: address.topic,
           formats,

@@ -119,7 +119,7 @@ export class ScanRun {
     this.#clock = clock
     this.#matcher = new RecordMatcher(input)
     this.#isInTimeRange = compileTimeRange(input)
-    const { schemas = null } = options
+    const schemas = options.schemas?.forTopic(input.topic) ?? null
     const loader =
       schemas &&
       forOneRead(

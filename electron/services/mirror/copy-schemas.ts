@@ -98,7 +98,7 @@ async function planCopy(ids: readonly number[], registries: Registries) {
     const existing = await nullIfNotFound(readVersion(target, { subject, version }))
     if (
       (existing !== null && existing.id !== wanted.id) ||
-      (await compareSchemaId(wanted.id, registries)) === 'different'
+      (await compareSchemaId(wanted.id, registries, [subject])) === 'different'
     )
       throw refusal(
         `The target has another schema as version ${version} of ${subject}, or with the id ${wanted.id}.`,

@@ -86,7 +86,7 @@ export class ProduceRunManager {
     const encode = await raceAbort(
       createPayloadEncoder(
         [input.value, input.keyPattern ?? { type: 'null' }],
-        this.#schemaCache(this.#access.address(connectionId)),
+        this.#schemaCache(this.#access.address(connectionId), topic),
       ),
       signal,
     )

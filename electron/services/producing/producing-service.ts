@@ -80,7 +80,7 @@ export class ProducingService implements ProduceService {
       ...input,
       services: this.#services(),
       client: this.#access.client(input.connectionId),
-      schemas: this.#schemaDecodersFor(input.connectionId),
+      schemas: this.#schemaDecodersFor(input),
       signal,
     })
     const isAutomatic = ({ format, schema }: PartEncoding) => format === 'auto' && schema === null
@@ -110,7 +110,7 @@ export class ProducingService implements ProduceService {
 
   readonly send: ProduceService['send'] = (input, { signal }) =>
     withAppErrors(`Producing to ${input.topic}`, async () => {
-      const schemas = this.#schemaDecodersFor(input.connectionId)
+      const schemas = this.#schemaDecodersFor(input)
       const encode = await raceAbort(createPayloadEncoder([input.key, input.value], schemas), signal)
       const change: LoggedChange<Awaited<ReturnType<typeof produceRecord>>> = {
         connectionId: input.connectionId,
@@ -147,7 +147,7 @@ export class ProducingService implements ProduceService {
     const { connectionId, topic } = input
     const fitter = await this.#openFitter(input, signal)
     const { encodedRecords, problem } = await this.#readBeforeSend(topic, () =>
-      encodeBatch(input, this.#schemaDecodersFor(connectionId), this.#openFollower(input, fitter, signal)),
+      encodeBatch(input, this.#schemaDecodersFor(input), this.#openFollower(input, fitter, signal)),
     )
     const { caveats } = fitter
     const firstPartition = encodedRecords[0]?.partition ?? null
@@ -169,7 +169,7 @@ export class ProducingService implements ProduceService {
       this.#feeds.send(input, {
         signal,
         producer: this.#getOrCreateProducer(input.connectionId, input.compression),
-        schemas: this.#schemaDecodersFor(input.connectionId),
+        schemas: this.#schemaDecodersFor(input),
         openFollower: async () => this.#openFollower(input, await this.#openFitter(input, NEVER), NEVER),
       }),
     )
@@ -177,10 +177,7 @@ export class ProducingService implements ProduceService {
   readonly curl: ProduceService['curl'] = (input, { signal }) =>
     withAppErrors('Writing the curl command', async () => {
       const { connectionId } = input
-      const encode = await createPayloadEncoder(
-        [input.key, input.value],
-        this.#schemaDecodersFor(connectionId),
-      )
+      const encode = await createPayloadEncoder([input.key, input.value], this.#schemaDecodersFor(input))
       const { clusterId } = await this.#access.client(connectionId).metadata({ topics: [], signal })
       const fitter = await this.#openFitter(input, signal)
       const parts = fitter.encodeParts(input, encode)
@@ -201,7 +198,7 @@ export class ProducingService implements ProduceService {
 
   readonly partitionsOf: ProduceService['partitionsOf'] = ({ connectionId, topic, keys, plan }, { signal }) =>
     withAppErrors(`Reading the partitions of ${topic}`, async () => {
-      const encode = await createPayloadEncoder(keys, this.#schemaDecodersFor(connectionId))
+      const encode = await createPayloadEncoder(keys, this.#schemaDecodersFor({ connectionId, topic }))
       // The send refuses a key. This only shows where it would go.
       const fitter = await this.#openFitter({ connectionId, topic, plan, allow: Allowance.options }, signal)
       return keys.map((input) => {
@@ -218,10 +215,10 @@ export class ProducingService implements ProduceService {
   readonly readDescriptorSet: ProduceService['readDescriptorSet'] = readDescriptorSet
 
   readonly describeSchema: ProduceService['describeSchema'] = async ({ connectionId, schema }) => {
-    const schemas = this.#schemaDecodersFor(connectionId)
+    const schemas = this.#schemaDecodersFor({ connectionId })
     const { codec } = await openEncoding(schema, schemas)
     const rules =
-      'id' in schema && schemas !== null ? listWriteRules(await schemas.registry.schema(schema.id)) : []
+      'id' in schema && schemas !== null ? listWriteRules(await schemas.fetch(schema.id, schema.context)) : []
     const textSchema = codec.describeText()
     return {
       messages: [...codec.messageNames],
@@ -234,7 +231,7 @@ export class ProducingService implements ProduceService {
   readonly checkText: ProduceService['checkText'] = async ({ connectionId, schema, format, text }) => {
     const result = encodeText(
       { text, format },
-      schema && (await openTypes(schema, this.#schemaDecodersFor(connectionId))),
+      schema && (await openTypes(schema, this.#schemaDecodersFor({ connectionId }))),
     )
     return Buffer.isBuffer(result)
       ? { sizeBytes: result.length, problem: null }
@@ -269,9 +266,17 @@ export class ProducingService implements ProduceService {
     return record
   }
 
-  #openFollower({ connectionId }: WriteAddress, fitter: TopicFitter, signal: AbortSignal): KeyFollower {
+  #openFollower(
+    { connectionId, topic }: WriteAddress,
+    fitter: TopicFitter,
+    signal: AbortSignal,
+  ): KeyFollower {
     const client = this.#access.client(connectionId)
-    return new KeyFollower(fitter, { client, schemas: this.#schemaDecodersFor(connectionId), signal })
+    return new KeyFollower(fitter, {
+      client,
+      schemas: this.#schemaDecodersFor({ connectionId, topic }),
+      signal,
+    })
   }
 
   #readBeforeSend<Result>(topic: string, read: () => Promise<Result>): Promise<Result> {
@@ -280,8 +285,14 @@ export class ProducingService implements ProduceService {
     })
   }
 
-  #schemaDecodersFor(connectionId: ConnectionId): SchemaDecoders | null {
-    return this.#schemaCache(this.#access.address(connectionId))
+  #schemaDecodersFor({
+    connectionId,
+    topic,
+  }: {
+    readonly connectionId: ConnectionId
+    readonly topic?: string
+  }): SchemaDecoders | null {
+    return this.#schemaCache(this.#access.address(connectionId), topic)
   }
 
   #getOrCreateProducer(connectionId: ConnectionId, compression: Compression): Producer {

@@ -67,12 +67,17 @@ export async function checkLetters(
   check: Check,
 ): Promise<Findings> {
   const { maxSchemas } = { ...SEARCH_LIMITS, ...check.limits }
-  const [keys, values] = [
-    new KeyIdentities(check.schemas, maxSchemas),
-    new KeyIdentities(check.schemas, maxSchemas),
-  ]
+  // The readers of its target decide what the ids of a letter mean.
+  const identities = new Map<string, Readonly<Record<'keys' | 'values', KeyIdentities>>>()
+  const openIdentities = (topic: string) => {
+    const open = () => new KeyIdentities(check.schemas, maxSchemas, topic)
+    return { keys: open(), values: open() }
+  }
   const views: Letter[][] = []
-  for await (const raw of rawLetters) views.push(await readLetter(raw, { ...check, keys, values }))
+  for await (const raw of rawLetters)
+    views.push(
+      await readLetter(raw, { ...check, ...identities.getOrInsertComputed(raw.targetTopic, openIdentities) }),
+    )
   const keyed = views.flat().flatMap(({ key, ...letter }) => (key === null ? [] : { ...letter, key }))
   const topics = [...Map.groupBy(keyed, ({ topic }) => topic)]
   const searches = await inParallel(topics, MAX_PARALLEL_TOPICS, (topic) => checkTopic(...topic, check))

@@ -128,7 +128,7 @@ export class KeyWatch {
       this.#waitingLetters.get(watched) ??
       (await WaitingLetters.index(
         watched.letters,
-        new KeyIdentities(source.schemas, SEARCH_LIMITS.maxSchemas),
+        new KeyIdentities(source.schemas, SEARCH_LIMITS.maxSchemas, topic),
         (letter) => !this.#finishedLetters.has(positionKey(letter)),
       ))
     this.#waitingLetters.set(watched, waiting)

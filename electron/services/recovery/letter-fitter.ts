@@ -111,7 +111,7 @@ export class LetterFitter {
     const headers = record.headers.map(({ key, value }) => ({ key, value: toPayloadInput(value) }))
     const parts = fitter.encodeParts(
       { key: { type: 'null' }, value: input, headers, partition: null },
-      await createPayloadEncoder([input], this.#source.schemas),
+      await createPayloadEncoder([input], this.#source.schemas?.forTopic(record.topic) ?? null),
     )
     if (parts.value !== null) {
       fitter.checkPlaceholder(parts.value)

@@ -23,14 +23,14 @@ it.each([
   ['time unit', timestampSchema('millis'), timestampSchema('micros'), ['misread']],
 ])('reports the effect of a changed %s', async (_name, schema, draft, effects) => {
   const codec = openSchemaCodec(schema)
-  const counter = new ImpactCounter(draft, { load: async () => ({ schema, codec }) })
+  const counter = new ImpactCounter(draft, () => ({ load: async () => ({ schema, codec }) }))
   await counter.add({ schemaIdOrGuid: 1, bytes: codec.encode('{"field":12}') })
   expect(counter.result([]).fields.map(({ effect }) => effect)).toEqual(effects)
 })
 
 async function listEffects(schema: SchemaText, draft: SchemaText, json: string) {
   const codec = openSchemaCodec(schema)
-  const counter = new ImpactCounter(draft, { load: async () => ({ schema, codec }) })
+  const counter = new ImpactCounter(draft, () => ({ load: async () => ({ schema, codec }) }))
   await counter.add({ schemaIdOrGuid: 1, bytes: codec.encode(json) })
   const format = schemaFormats[schema.type]
   const risks = format.findRisks(format.parse(schema.text, []), format.parse(draft.text, []))

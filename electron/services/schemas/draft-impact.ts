@@ -44,27 +44,27 @@ interface Comparison {
 export class ImpactCounter {
   readonly #draft: SchemaText
   readonly #draftFields: readonly ListedField[]
-  readonly #decoders: Pick<SchemaDecoders, 'load'>
-  /** Keyed by writer schema id and Protobuf message. A string value is the reason why records with that schema cannot be read. */
+  readonly #decodersOf: (topic: string) => Pick<SchemaDecoders, 'load'>
+  /** Keyed by topic, writer schema id and Protobuf message. A string value is the reason why records with that schema cannot be read. */
   readonly #comparisons = new Map<string, Comparison | string>()
   readonly #fieldEffects = new Map<string, FieldEffect>()
   #readCount = 0
   #failedCount = 0
   #firstFailure: string | null = null
 
-  constructor(draft: SchemaText, decoders: Pick<SchemaDecoders, 'load'>) {
+  constructor(draft: SchemaText, decodersOf: (topic: string) => Pick<SchemaDecoders, 'load'>) {
     this.#draft = draft
     this.#draftFields = listFields(draft)
-    this.#decoders = decoders
+    this.#decodersOf = decodersOf
   }
 
-  async add({ schemaIdOrGuid, bytes }: RecordPayload): Promise<void> {
-    const decoder = schemaIdOrGuid === null ? null : await this.#decoders.load(schemaIdOrGuid)
+  async add({ schemaIdOrGuid, bytes }: RecordPayload, topic = ''): Promise<void> {
+    const decoder = schemaIdOrGuid === null ? null : await this.#decodersOf(topic).load(schemaIdOrGuid)
     this.#readCount += 1
     if (decoder !== null && 'reason' in decoder) return this.#countFailure(decoder.reason)
     try {
       const messageName = decoder?.codec.messageNameOf?.(bytes)
-      const key = `${schemaIdOrGuid} ${messageName}`
+      const key = `${topic} ${schemaIdOrGuid} ${messageName}`
       const comparison = this.#comparisons.get(key) ?? this.#compare(decoder, messageName)
       this.#comparisons.set(key, comparison)
       if (typeof comparison === 'string') return this.#countFailure(comparison)

@@ -47,7 +47,7 @@ export async function* measureDraftImpact(
       for (const payload of chunk) {
         const usesSubject = payload.schemaIdOrGuid !== null && versionsByIdOrGuid.has(payload.schemaIdOrGuid)
         if (part === null && !usesSubject) continue
-        await counter.add(payload)
+        await counter.add(payload, topic)
         if (clock.monotonicMs() - lastYieldedAtMs < RESULT_INTERVAL_MS) continue
         yield counter.result(topics)
         lastYieldedAtMs = clock.monotonicMs()

@@ -101,7 +101,7 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
       const client = clientFor(address)
       const counter = new ImpactCounter(
         await parseSchema(reader, inContextOf(input.subject, input.draft)),
-        decoders,
+        (topic) => decoders.forTopic(topic),
       )
       const subjectTopics = await findSubjectTopics(input.subject, { client, reader, signal })
       const options = { ...subjectTopics, client, recordCount: input.recordCount, signal }
@@ -113,7 +113,11 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
     },
     inferSchema: async ({ input, ...address }, { signal }) => {
       const client = clientFor(address)
-      const values = await readSampleValues(decodersFor(address), { client, topic: input.topic, signal })
+      const values = await readSampleValues(decodersFor(address, input.topic), {
+        client,
+        topic: input.topic,
+        signal,
+      })
       const text = inferSchemaText(values, { name: input.topic, type: input.type })
       return { type: input.type, text, references: [] }
     },

@@ -77,7 +77,7 @@ export class PartEncoder {
     const { schema } = encoding
     if (schema !== null && 'id' in schema && schemas !== null)
       for (const { id } of schema.types ?? [schema])
-        checkWriteRules(await schemas.registry.schema(id), schema.ignoreRules)
+        checkWriteRules(await schemas.fetch(id), schema.ignoreRules)
     const types = schema === null ? [{ schema: undefined }] : await openTypes(schema, schemas)
     return new PartEncoder(part, encoding, { types, fitter })
   }

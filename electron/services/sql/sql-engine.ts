@@ -214,11 +214,11 @@ export class SqlEngine {
     }
   }
 
-  #produceDependencies({ result, address }: ProduceCall, signal: AbortSignal) {
+  #produceDependencies({ result, address, target }: ProduceCall, signal: AbortSignal) {
     return {
       signal,
       client: this.#clients.clientFor(address),
-      schemas: this.#schemasFor(address),
+      schemas: this.#schemasFor(address, target.topic),
       readPages: () => readPages(result, signal),
     }
   }
@@ -229,7 +229,7 @@ export class SqlEngine {
     signal: AbortSignal,
     report?: (progress: SqlProgress) => void,
   ): TopicReader {
-    const schemas = this.#schemasFor(source.address)
+    const schemas = this.#schemasFor(source.address, source.topic)
     const onWait = (reason: string | null) =>
       report?.({
         step: reason ?? `Reading ${source.topic}`,

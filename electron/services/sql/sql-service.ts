@@ -550,7 +550,7 @@ export class SqlService {
       ...input,
       services: services(),
       client: access.client(input.connectionId),
-      schemas: this.#schemaCache(access.address(input.connectionId)),
+      schemas: this.#schemaCache(access.address(input.connectionId), input.topic),
       formats: await this.#readFormats(input.connectionId, input.topic),
       signal,
     })

@@ -267,7 +267,7 @@ async function sinkSchemaOf(sink: DataSource, part: Part, { registry }: Statemen
   const subject = `${sink.topic}-${part}`
   if (FORMATS[spec.format].schemaType === null || spec.columns.length === 0) return []
   if (schemaId === undefined) return [{ subject, schema: createSchema(spec) }]
-  const { schema } = await fetchSchemaById(schemaId, spec, registry)
+  const { schema } = await fetchSchemaById(schemaId, { ...spec, subject }, registry)
   const fields = inferColumns(schema, { ...spec, keepsCase: true })
   const misfits = columnsOf(sink, part).filter(({ name, type }, index) => {
     const field = fields[index]

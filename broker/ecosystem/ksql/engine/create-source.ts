@@ -78,7 +78,7 @@ export async function createSource(
   const captured =
     newTopic !== null || clause.flag('CAPTURED') === false
       ? null
-      : await describeCapture(await environment.sampleTopic(topic, recordCount), context.registry)
+      : await describeCapture(await environment.sampleTopic(topic, recordCount), context.registry, topic)
   const isTyped = wantsTableColumns(statement, captured, { clause, context })
   const capture = {
     isTyped,
@@ -289,7 +289,7 @@ async function inferPart(
   const registered =
     schemaId === undefined
       ? await context.registry.findLatest(subject)
-      : await fetchSchemaById(schemaId, source[part], context.registry)
+      : await fetchSchemaById(schemaId, { ...source[part], subject }, context.registry)
   if (registered === null) {
     const alternative =
       part === 'key' && source.kind === 'STREAM'

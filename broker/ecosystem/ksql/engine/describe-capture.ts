@@ -37,10 +37,11 @@ export interface CapturedTopic {
 export async function describeCapture(
   records: readonly SampledRecord[],
   registry: SchemaRegistryAccess | null,
+  topic: string,
 ): Promise<CapturedTopic | null> {
   const [keys, values] = [
-    await decodePart(records, 'key', registry),
-    await decodePart(records, 'value', registry),
+    await decodePart(records, 'key', { registry, topic }),
+    await decodePart(records, 'value', { registry, topic }),
   ]
   const newest = values.items.at(-1)
   if (newest === undefined) return null
@@ -65,10 +66,10 @@ export async function describeCapture(
 async function decodePart(
   records: readonly SampledRecord[],
   part: Part,
-  registry: SchemaRegistryAccess | null,
+  { registry, topic }: { readonly registry: SchemaRegistryAccess | null; readonly topic: string },
 ) {
   const payloads = records.flatMap((record) => record[part] ?? [])
-  const cache = registry && new SchemaCache(registry)
+  const cache = registry && new SchemaCache(registry, `${topic}-${part}`)
   // A topic whose format needs no registry can be declared while the registry is down.
   await cache?.load(payloads)?.catch(() => {})
   const decode = createConnectDecoder(cache?.find)

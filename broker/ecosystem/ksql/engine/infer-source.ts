@@ -68,7 +68,8 @@ export async function inferSource(
     // A producer can register its schema under any subject. A key of 8 bytes can be a BIGINT that only looks like an id.
     const hasId = id !== undefined && !(part === 'key' && payloads.every(({ length }) => length === 8))
     const schema =
-      (await registry.findLatest(`${topic}-${part}`))?.schema ?? (hasId ? await registry.findById(id) : null)
+      (await registry.findLatest(`${topic}-${part}`))?.schema ??
+      (hasId ? await registry.findById(id, `${topic}-${part}`) : null)
     if (schema === null) return inferPart(payloads, part)
     const format = FORMATS_BY_SCHEMA[schema.type]
     const isKey = part === 'key'

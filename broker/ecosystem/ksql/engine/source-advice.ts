@@ -49,7 +49,7 @@ async function adviseOn(
   records: readonly SampledRecord[],
   { registry }: StatementContext,
 ): Promise<string> {
-  const captured = await describeCapture(records, registry)
+  const captured = await describeCapture(records, registry, topic)
   if (captured?.isRecognised && captured.value !== null && (kind === 'STREAM' || captured.key !== null))
     return ` ${adviseCapturedStatement({ name, kind, topic, timestamp }, captured)}`
   const parts = await inferSource(topic, records, registry).catch((error: unknown) => {

@@ -55,7 +55,7 @@ export function createSourceSerde(
   const spec = formatSpecOf(source, part)
   if (spec.columns.length === 0 && (part === 'key' || !readsChangeEvents(source)))
     return { serialize: () => null, deserialize: () => (part === 'key' ? null : NO_COLUMNS) }
-  const cache = new SchemaCache(registry)
+  const cache = new SchemaCache(registry, `${source.topic}-${part}`)
   if (readsChangeEvents(source))
     return {
       // Only tests and dry runs write the rows of a captured table.
@@ -162,10 +162,10 @@ export function createStateRowSerde(columnCount: number): Serde<Row> {
 /** Returns the schema with this id. @throws KsqlError if it is unknown, or belongs to another format. */
 export async function fetchSchemaById(
   id: number,
-  spec: Pick<FormatSpec, 'format'>,
+  spec: Pick<FormatSpec, 'format'> & { readonly subject: string },
   registry: SchemaRegistryAccess,
 ): Promise<RegisteredSchema> {
-  const schema = await registry.findById(id)
+  const schema = await registry.findById(id, spec.subject)
   if (schema === null) throw new KsqlError(`The schema registry has no schema with the id ${id}.`)
   if (schema.type !== FORMATS[spec.format].schemaType) {
     throw new KsqlError(
@@ -183,8 +183,8 @@ async function findWriterSchema(
 ): Promise<RegisteredSchema> {
   const spec = formatSpecOf(source, part)
   const { schemaId } = source[part]
-  if (schemaId !== undefined) return fetchSchemaById(schemaId, spec, registry)
   const subject = `${source.topic}-${part}`
+  if (schemaId !== undefined) return fetchSchemaById(schemaId, { ...spec, subject }, registry)
   const latest = source.isDerived ? null : await registry.findLatest(subject)
   if (latest !== null && fitsSchema(spec, latest)) return latest
   const schema = createSchema(spec)

@@ -5,8 +5,8 @@ import type { RegisteredSchema } from '../formats/format.ts'
 
 /** The calls that the engine makes. They reject if the registry cannot be reached. */
 export interface SchemaRegistryAccess {
-  /** Returns null for an unknown id. */
-  findById(id: SchemaIdOrGuid): Promise<SchemaText | null>
+  /** Returns null for an unknown id. The subject selects the context of the id. */
+  findById(id: SchemaIdOrGuid, subject?: string): Promise<SchemaText | null>
   /** Returns null for an unknown subject. */
   findLatest(subject: string): Promise<RegisteredSchema | null>
   /** Returns the schema's id. Rejects with a KsqlError if the subject's compatibility rule refuses the schema. */
@@ -19,11 +19,13 @@ const MAX_CACHED_SCHEMAS = 1000
 /** Keeps the schemas of records at hand, because a task cannot wait for the registry. */
 export class SchemaCache {
   readonly #registry: SchemaRegistryAccess
+  readonly #subject: string
   readonly #schemas = new Map<SchemaIdOrGuid, SchemaText>()
   /** Records in another format can look like they start with an id. Without this, each batch would ask for them again. */
   readonly #unknownIds = new Set<SchemaIdOrGuid>()
 
-  constructor(registry: SchemaRegistryAccess) {
+  constructor(registry: SchemaRegistryAccess, subject: string) {
+    this.#subject = subject
     this.#registry = registry
   }
 
@@ -43,7 +45,7 @@ export class SchemaCache {
 
   async #fetch(ids: ReadonlySet<SchemaIdOrGuid>): Promise<void> {
     for (const id of ids) {
-      const schema = await this.#registry.findById(id)
+      const schema = await this.#registry.findById(id, this.#subject)
       if (schema === null) this.#unknownIds.add(id)
       else this.#schemas.set(id, schema)
     }

@@ -16,7 +16,7 @@ export async function inferStream(server: KsqlServer, topic: string, signal: Abo
     .replace(/^(?=\d)/, '_')
   let name = base
   for (let number = 2; sources.has(name); number += 1) name = `${base}_${number}`
-  const captured = await describeCapture(records, registry)
+  const captured = await describeCapture(records, registry, topic)
   if (captured?.isRecognised && captured.value !== null) {
     const origin = captured.value.format === 'JSON' ? `${records.length} of the newest records` : 'its schema'
     const statement = writeCapturedStatement({ name, kind: 'TABLE', topic }, captured, '  ')

@@ -19,17 +19,18 @@ const TIME_BYTES = 8
 /** A stream or table on the topic tells the types. Without one, they are guessed. Rejects while the registry is away. */
 export function createPrintDecoder({ engine, registry }: KsqlServer, topic: string) {
   const source = engine.catalog.allSources().find((each) => each.topic === topic)
-  const codecs = new BoundedCache<SchemaIdOrGuid, Promise<SchemaCodec | null>>(MAX_CODECS)
-  const findCodec = (key: SchemaIdOrGuid) =>
+  const codecs = new BoundedCache<string, Promise<SchemaCodec | null>>(MAX_CODECS)
+  const findCodec = (key: SchemaIdOrGuid, part: Part) =>
     registry
-      .findById(key)
+      .findById(key, `${topic}-${part}`)
       .then((schema) => schema && openSchemaCodec(schema))
       .catch((error: unknown) => (describeOutage(error) === null ? null : Promise.reject(error)))
   const decode = async (bytes: Buffer, part: Part): Promise<string> => {
     const declared = source && readDeclared(bytes, source, part)
     if (declared !== undefined) return declared
     const frame = readSchemaFrame(bytes)
-    const codec = frame && (await codecs.getOrCreate(frame.key, () => findCodec(frame.key)))
+    const codec =
+      frame && (await codecs.getOrCreate(`${part} ${frame.key}`, () => findCodec(frame.key, part)))
     try {
       if (frame && codec) return codec.decode(bytes.subarray(frame.sizeBytes))
     } catch {

@@ -22,8 +22,8 @@ export class RegistryAccess implements SchemaRegistryAccess {
     this.#topics = topics
   }
 
-  async findById(id: SchemaIdOrGuid): Promise<SchemaText | null> {
-    return nullIfNotFound(this.#registry.fetchSchema(id))
+  async findById(id: SchemaIdOrGuid, subject?: string): Promise<SchemaText | null> {
+    return nullIfNotFound(this.#registry.fetchSchema(id, subject))
   }
 
   async findLatest(subject: string): Promise<SubjectSchema | null> {
@@ -38,7 +38,7 @@ export class RegistryAccess implements SchemaRegistryAccess {
   /** True if the subject has a version with this schema id, or any version if the id is null. */
   async hasVersion(subject: string, id: number | null): Promise<boolean> {
     if (id === null) return (await this.findLatest(subject)) !== null
-    const versions = await nullIfNotFound(this.#registry.listSubjectVersions(id))
+    const versions = await nullIfNotFound(this.#registry.listSubjectVersions(id, { subject }))
     return versions?.some((version) => version.subject === subject) ?? false
   }
 

@@ -24,7 +24,8 @@ export function createSandbox(real: EngineEnvironment): EngineEnvironment {
       for (const subject of deletedSubjects) subjects.set(subject, null)
     },
     registry: {
-      findById: async (id) => schemas[Number(id) - FIRST_SCHEMA_ID] ?? real.registry.findById(id),
+      findById: async (id, subject) =>
+        schemas[Number(id) - FIRST_SCHEMA_ID] ?? real.registry.findById(id, subject),
       findLatest: async (subject) =>
         subjects.has(subject) ? (subjects.get(subject) ?? null) : real.registry.findLatest(subject),
       register: async (subject, schema) => {

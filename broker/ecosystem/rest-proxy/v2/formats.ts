@@ -32,7 +32,7 @@ export async function writeRecord(
       if (bytes === null) return 'null'
       if (format === 'binary') return `"${bytes.toString('base64')}"`
       if (format === 'text') return JSON.stringify(toText(bytes))
-      return format === 'json' ? checkJson(toText(bytes)) : await schemas.decode(bytes)
+      return format === 'json' ? checkJson(toText(bytes)) : await schemas.decode(bytes, `${topic}-${part}`)
     } catch (error) {
       if (!(error instanceof PayloadError || (error instanceof ProxyError && error.status === 422)))
         throw error

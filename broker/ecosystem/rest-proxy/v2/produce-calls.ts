@@ -169,7 +169,7 @@ async function findSchema(
 ): Promise<FoundSchema | null> {
   if (format === 'binary' || format === 'json' || format === 'text') return null
   const [id, text] = [body[`${part}_schema_id`], body[`${part}_schema`]]
-  if (typeof id === 'number') return caller.schemas.byId(id)
+  if (typeof id === 'number') return caller.schemas.byId(id, `${request.param('topic')}-${part}`)
   if (typeof text === 'string')
     return caller.schemas.register(
       await caller.schemas.subjectOf(request.param('topic'), part),

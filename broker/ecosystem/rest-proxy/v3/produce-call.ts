@@ -212,7 +212,11 @@ async function findSchema(
   const namedSubject =
     item.subject?.toWellFormed() ??
     (strategy === 'TOPIC_NAME' ? await caller.schemas.subjectOf(topic, part) : undefined)
-  if (item.schema_id) return { schema: await caller.schemas.byId(item.schema_id), subject: namedSubject }
+  if (item.schema_id)
+    return {
+      schema: await caller.schemas.byId(item.schema_id, namedSubject ?? `${topic}-${part}`),
+      subject: namedSubject,
+    }
   if (typeof item.schema !== 'string') {
     if (namedSubject === undefined)
       throw new ProxyError('badSchema', `${strategy} needs ${part}.schema or ${part}.schema_id.`)

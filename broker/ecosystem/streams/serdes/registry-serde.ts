@@ -2,6 +2,7 @@
 
 import { describeError } from '../../../base/logger.ts'
 import { nullIfNotFound } from '../../../http/service-error.ts'
+import { findSchemasOfId } from '../../../registry-client/find-schemas-of-id.ts'
 import { findSubject } from '../../../registry-client/find-subject.ts'
 import type { RegistryClient, SubjectSchema } from '../../../registry-client/registry-client.ts'
 import { findRuleRefusal, withConditions } from '../../../registry-client/write-rules.ts'
@@ -24,6 +25,8 @@ export class RegistrySerde<T> implements Serde<T> {
   readonly #codecs = new Map<SchemaIdOrGuid, SchemaCodec | StreamsError>()
   #writer: { readonly id: number; readonly codec: SchemaCodec } | null = null
   #sourceSubject: string | null = null
+  /** The subjects of all uses. They select the context of an id. */
+  readonly #subjects = new Set<string>()
 
   constructor(registry: RegistryClient, options: RegistrySchemaOptions) {
     this.#registry = registry
@@ -36,6 +39,7 @@ export class RegistrySerde<T> implements Serde<T> {
     const subject =
       this.#options.subject ??
       (isWritten ? await findSubject(this.#registry, { topic, part }) : `${topic}-${part}`)
+    this.#subjects.add(subject)
     if (!isWritten) this.#sourceSubject ??= subject
     else if (schema !== undefined) {
       await this.#setWriter(await this.#registry.register(subject, { type, text: schema, references }))
@@ -82,6 +86,7 @@ export class RegistrySerde<T> implements Serde<T> {
       throw invalid('The bytes do not start with a schema id, so they were written without a registry')
     const codec =
       this.#codecs.get(frame.key) ??
+      (this.#writer?.id === frame.key ? this.#writer.codec : undefined) ??
       invalid(`The schema ${frame.key} was not fetched. In a test, use pipeAsync and readAsync`)
     if (codec instanceof StreamsError) throw codec
     // The caller names the type of the schema's values.
@@ -99,17 +104,20 @@ export class RegistrySerde<T> implements Serde<T> {
       id,
       codec: await withConditions(await this.#openCodec(schema), schema, this.#options.ignoreRules),
     }
-    this.#codecs.set(id, this.#writer.codec)
   }
 
   async #fetchCodecs(keys: readonly SchemaIdOrGuid[]): Promise<void> {
     for (const key of keys) {
-      const schema = await nullIfNotFound(this.#registry.schema(key))
-      const codec =
-        schema &&
-        (await this.#openCodec(schema).catch((error: unknown) =>
-          invalid(`The schema ${key} cannot be used: ${describeError(error)}`),
-        ))
+      const [found, other] =
+        (await nullIfNotFound(findSchemasOfId(this.#registry, key, [...this.#subjects]))) ?? []
+      const codec = other
+        ? invalid(
+            `The id ${key} means different schemas in ${found?.subject} and ${other.subject}. Create a serde for each topic`,
+          )
+        : found &&
+          (await this.#openCodec(found.schema).catch((error: unknown) =>
+            invalid(`The schema ${key} cannot be used: ${describeError(error)}`),
+          ))
       this.#codecs.set(key, codec ?? invalid(`The registry has no schema ${key}`))
     }
   }

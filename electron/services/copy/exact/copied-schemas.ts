@@ -42,6 +42,10 @@ export class CopiedSchemas {
   readonly #notes: Set<string>
   /** The value is true if the id may be other binary data. */
   readonly #seenIds = new Map<SchemaIdOrGuid, boolean>()
+  readonly #topicsById = {
+    key: new Map<SchemaIdOrGuid, Set<string>>(),
+    value: new Map<SchemaIdOrGuid, Set<string>>(),
+  }
   #doubtfulCount = 0
   readonly #knownIds = new Set<SchemaIdOrGuid>()
   readonly #versionsBySubject = new Map<string, readonly Schema[]>()
@@ -53,17 +57,22 @@ export class CopiedSchemas {
   }
 
   /** Notes the schema ids of a record. @throws AppError if the records use too many. */
-  see(record: RecordView): void {
+  see(record: RecordView, topic: string): void {
     for (const part of PARTS) {
       const payload = findSchemaPayload(record, part)
-      if (payload === null || this.#seenIds.get(payload.key) === false) continue
+      if (payload === null) continue
+      this.#topicsById[part].get(payload.key)?.add(topic)
+      if (this.#seenIds.get(payload.key) === false && this.#topicsById[part].has(payload.key)) continue
       const { key, rawBytes, isInHeader } = payload
       const isDoubtful =
         !isInHeader && (rawBytes.length === LONG_BYTES || typeof key === 'string' || key > MAX_PLAUSIBLE_ID)
-      if (isDoubtful && (this.#seenIds.has(key) || this.#doubtfulCount >= MAX_DOUBTFUL_IDS)) continue
+      const isNew = !this.#topicsById[part].has(key)
+      if (isDoubtful && (!isNew || this.#doubtfulCount >= MAX_DOUBTFUL_IDS)) continue
       this.#doubtfulCount += Number(isDoubtful)
-      if (this.#seenIds.size < MAX_IDS) this.#seenIds.set(key, isDoubtful)
-      else
+      if (this.#seenIds.size < MAX_IDS) {
+        this.#seenIds.set(key, isDoubtful && this.#seenIds.get(key) !== false)
+        this.#topicsById[part].getOrInsert(key, new Set([topic]))
+      } else
         this.#notes.add(`The records start with more than ${MAX_IDS} schema ids. The copy can lack schemas.`)
     }
   }
@@ -80,6 +89,7 @@ export class CopiedSchemas {
         signal,
       )
       for (const id of listUnknown()) if (!this.#knownIds.has(id)) await this.#addId(id, signal)
+      if (await this.#registry.mayHaveContexts()) await this.#addContextSubjects(signal)
       await this.#addReferences(signal)
       const subjects = [...this.#versionsBySubject].filter(([, versions]) => versions.length > 0)
       const names = subjects.length === 0 ? [] : [null, ...subjects.map(([name]) => name)]
@@ -145,7 +155,7 @@ export class CopiedSchemas {
   async #addId(id: SchemaIdOrGuid, signal: AbortSignal): Promise<void> {
     const versions = await this.#orNull(
       'the subjects of a schema id',
-      this.#registry?.listSubjectVersions(id, signal),
+      this.#registry?.listSubjectVersions(id, { signal }),
     )
     const subjects = [...new Set(versions?.map(({ subject }) => subject))].slice(0, MAX_SUBJECTS_PER_ID)
     for (const subject of subjects) this.#versionsBySubject.delete(subject) // the version may be newer than the plan
@@ -163,6 +173,20 @@ export class CopiedSchemas {
     this.#noteUnknownFields([definition])
     this.#knownIds.add(id)
     this.#notes.add(`Schema ${id} has no subject that Loupe can read. The copy serves it by its id only.`)
+  }
+
+  /** Adds the subjects in other contexts through which the readers of a topic find its ids. */
+  async #addContextSubjects(signal: AbortSignal): Promise<void> {
+    for (const part of PARTS)
+      for (const [id, topics] of this.#topicsById[part])
+        for (const subject of [...topics].map((topic) => `${topic}-${part}`)) {
+          if (this.#versionsBySubject.get(subject)?.some((version) => version.id === id)) continue
+          const request = this.#registry?.listSubjectVersions(id, { subject, withDeleted: true, signal })
+          const names = (await this.#orNull('the subjects of a schema id', request))?.map(
+            (each) => each.subject,
+          )
+          await this.#addSubjects(names?.filter((name) => name.endsWith(`:${subject}`)) ?? [], signal)
+        }
   }
 
   async #addReferences(signal: AbortSignal): Promise<void> {

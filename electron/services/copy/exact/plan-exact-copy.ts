@@ -429,7 +429,7 @@ async function estimate(reading: Reading, ranges: readonly PlannedRange[], schem
       ]
       for (const batch of batches.filter(({ header }) => header.baseOffset < endOffset)) {
         const records = listRecords(batch, span)
-        for (const record of records) schemas.see(record)
+        for (const record of records) schemas.see(record, log.topic.name)
         sizes.records += records.length
         sizes.bytes +=
           batch.bytes.length *

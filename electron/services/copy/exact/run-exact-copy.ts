@@ -248,7 +248,7 @@ async function copyRange(planned: PlannedRange, run: Run) {
       const records = listRecords(batch, range)
       const changes = new Map<RecordView, RecordChange>()
       for (const record of records) {
-        run.plan.schemas.see(record)
+        run.plan.schemas.see(record, log.topic.name)
         const change = run.mask && (await run.mask(log, record))
         if (change !== null) changes.set(record, change)
       }

@@ -47,7 +47,7 @@ export async function loadEncodings(part: PayloadPart, context: EncodingContext)
     if (subject === undefined || encodings.has(`${subject} ${message}`)) continue
     const id = ownId ?? (await schemas.findLatestId(subject))
     if (id === null || encodings.size === MAX_RECORD_TYPES) continue
-    const schema = await schemas.registry.schema(id)
+    const schema = await schemas.registry.schema(id, subject)
     checkWriteRules(schema, target.ignoreRules)
     const options = { message, looksInside: true, anySchemas: await schemas.loadAnySchemas(schema) }
     const codec = await withConditions(openSchemaCodec(schema, options), schema, target.ignoreRules)

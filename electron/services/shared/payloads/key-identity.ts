@@ -22,7 +22,7 @@ interface KeySchema {
   readonly name: string
 }
 
-type Decoders = Pick<SchemaDecoders, 'find' | 'load'>
+type Decoders = Pick<SchemaDecoders, 'find' | 'load'> & Partial<Pick<SchemaDecoders, 'forTopic'>>
 
 interface Decoded {
   readonly text: string
@@ -36,8 +36,8 @@ export class KeyIdentities {
   /** Why each of these ids has no schema. Null if the registry does not know it, so that it is no id. */
   readonly #failures = new Map<SchemaIdOrGuid, string | null>()
 
-  constructor(decoders: Decoders | null, maxSchemas: number) {
-    this.#decoders = decoders
+  constructor(decoders: Decoders | null, maxSchemas: number, topic?: string) {
+    this.#decoders = decoders?.forTopic?.(topic) ?? decoders
     this.#maxSchemas = maxSchemas
   }
 
@@ -46,7 +46,9 @@ export class KeyIdentities {
     const id = readSchemaFrame(bytes)?.key
     if (id === undefined || !this.needsLoad(bytes) || this.#decoders === null) return
     const decoder = this.#decoders.find(id) ?? (await this.#decoders.load(id))
-    if ('codec' in decoder)
+    if ('ofKeys' in decoder)
+      this.#failures.set(id, `The keys and the values have different schemas with the id ${id}.`)
+    else if ('codec' in decoder)
       this.#schemas.set(id, { codec: decoder.codec, name: readName(decoder.schema.text) })
     else this.#failures.set(id, decoder.cause === 'missing' ? null : decoder.reason)
   }

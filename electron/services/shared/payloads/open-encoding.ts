@@ -23,7 +23,7 @@ export async function openEncoding(
     const { openCodecOfKey } = await import('#broker/serde/vendor-codec') // plain text needs no codecs
     const message = choice.message ?? undefined
     if ('id' in choice) {
-      const schema = await schemas.registry.schema(choice.id)
+      const schema = await schemas.fetch(choice.id, choice.context)
       const codec = openCodecOfKey(choice.id, schema, {
         message,
         anySchemas: await schemas.loadAnySchemas(schema),

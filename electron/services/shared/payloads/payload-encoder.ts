@@ -43,7 +43,7 @@ export async function createPayloadEncoder(
     encodings.set(JSON.stringify(schema), await openTypes(schema, schemas))
     if ('id' in schema && schemas !== null)
       for (const { id } of schema.types ?? [schema])
-        checkWriteRules(await schemas.registry.schema(id), schema.ignoreRules)
+        checkWriteRules(await schemas.fetch(id, schema.context), schema.ignoreRules)
   }
   return (input, onSeveralTypes) => {
     switch (input.type) {

@@ -253,8 +253,7 @@ async function listTypes(
     const id = latestId ?? (typeof key === 'number' ? key : await schemas.registry.findIdOfGuid(key))
     if (id === null) return []
     // A schema can encode without a subject, and not every user may list them.
-    const versions =
-      latestId === undefined ? await schemas.registry.listSubjectVersions(id).catch(() => []) : []
+    const versions = latestId === undefined ? await schemas.listSubjectVersions(id).catch(() => []) : []
     const found = versions.findLast((each) => each.subject === subject) ?? versions[0]
     const registration = found && { subject: found.subject, version: found.version }
     return [{ key, id, message, name: message ?? found?.subject ?? String(id), registration }]

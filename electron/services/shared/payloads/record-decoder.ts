@@ -250,13 +250,14 @@ export class RecordDecoder {
       if ('text' in (state.decoded ?? {})) state.provenSchemas.set(id, { decoder, isCertain })
     }
     // A schema that can be proven is passed on only after that, or the other thread would take away the records that prove it.
-    // That thread lacks the types of an `Any`.
+    // That thread lacks the types of an `Any`, and has only one schema for an id.
     const isSettled = payload.key !== id || state.provenSchemas.has(id)
     if (
       isSettled &&
       anySchemas === undefined &&
       schema !== null &&
       'codec' in schema.decoder &&
+      !schema.decoder.sharesId &&
       this.usedSchemas.size < MAX_PROVEN_SCHEMAS
     )
       this.usedSchemas.set(payload.key, schema.decoder.schema)

@@ -12,8 +12,10 @@ import { describeError } from '#broker/base/logger'
 import { findServiceError, nullIfNotFound, ServiceError } from '#broker/http/service-error'
 import { fetchApicurioSchema } from '#broker/registry-client/apicurio-client'
 import { isApicurioUrl } from '#broker/registry-client/apicurio-url'
+import { findSchemasOfId, type SchemaOfId } from '#broker/registry-client/find-schemas-of-id'
 import type { RegistryClient, ResolvedSchema } from '#broker/registry-client/registry-client'
 import { subjectPath } from '#broker/registry-client/registry-client'
+import { listTopicSubjects } from '#broker/registry-client/subject-name'
 import type { AnySchemas, SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { isVendorKey, parseVendorKey } from '#broker/serde/vendor-frame'
@@ -55,19 +57,21 @@ type MonotonicClock = Pick<Clock, 'monotonicMs'>
 /** Where the schemas of a cluster are. */
 export type Registries = Pick<ClusterAddress, 'schemaRegistry' | 'glue'>
 
-/** Returns the cached decoders for the registry of a cluster, or null if the cluster has no registry. */
-export type SchemaCache = (address: Registries) => SchemaDecoders | null
+/** Returns the cached decoders for the ids in a topic, or null if the cluster has no registry. Without a topic, ids are those of the default context. */
+export type SchemaCache = (address: Registries, topic?: string) => SchemaDecoders | null
 
 export function createSchemaCache(
   clock: MonotonicClock,
   patienceMs: number | null = PATIENCE_MS,
 ): SchemaCache {
   const cache = new BoundedCache<string, SchemaDecoders>(MAX_REGISTRIES)
-  return ({ schemaRegistry, glue }) =>
+  return ({ schemaRegistry, glue }, topic) =>
     schemaRegistry || glue
-      ? cache.getOrCreate(JSON.stringify([schemaRegistry, glue]), () =>
-          SchemaDecoders.open({ schemaRegistry, glue }, clock, patienceMs),
-        )
+      ? cache
+          .getOrCreate(JSON.stringify([schemaRegistry, glue]), () =>
+            SchemaDecoders.open({ schemaRegistry, glue }, clock, patienceMs),
+          )
+          .forTopic(topic)
       : null
 }
 
@@ -75,6 +79,12 @@ export type SchemaDecoder =
   | {
       readonly schema: SchemaText
       readonly codec: SchemaCodec
+      /** The subject that was sent with the id. */
+      readonly subject?: string | undefined
+      /** Set if the keys of the topic have the same id in another context. */
+      readonly ofKeys?: SchemaDecoder
+      /** True for both decoders of such an id. */
+      readonly sharesId?: boolean
       /** Set if the schema has an `Any`. If they are stale, `load` requests them again. */
       readonly anySchemas?: (AnySchemas & { readonly isStale?: boolean }) | undefined
     }
@@ -110,24 +120,29 @@ interface Failure {
   readonly temporaryError?: ServiceError
 }
 
+/** What the decoders of all topics share. An entry is named after its id and its topic, whose subjects select the context. */
+class RegistryCache {
+  readonly decoders = new BoundedCache<string, SchemaDecoder>(MAX_DECODERS)
+  readonly failures = new Map<string, Failure>()
+  readonly subjects = new BoundedCache<string, { names: SchemaSubjects['names']; loadedAtMs: number }>(
+    MAX_DECODERS,
+  )
+  /** The loads in progress. The partitions of a scan need the same schema at the same time. */
+  readonly loads = new Map<string, Promise<SchemaDecoder>>()
+  readonly versions = new BoundedCache<string, SchemaVersions & { readAtMs: number }>(MAX_DECODERS)
+  outage: Failure | null = null
+  answerCount = 0
+  anySchemas: RegistryAnySchemas | null = null
+}
+
 export class SchemaDecoders {
   readonly #registry: RegistryClient | null
   #glue: Registries['glue']
   #apicurio: Registries['schemaRegistry'] = null
   readonly #clock: MonotonicClock
-  readonly #decoders = new BoundedCache<SchemaIdOrGuid, SchemaDecoder>(MAX_DECODERS)
-  readonly #failures = new Map<SchemaIdOrGuid, Failure>()
-  readonly #subjects = new BoundedCache<
-    SchemaIdOrGuid,
-    { names: SchemaSubjects['names']; loadedAtMs: number }
-  >(MAX_DECODERS)
-  /** The loads in progress. The partitions of a scan need the same schema at the same time. */
-  readonly #loads = new Map<SchemaIdOrGuid, Promise<SchemaDecoder>>()
-  readonly #versions = new BoundedCache<string, SchemaVersions & { readAtMs: number }>(MAX_DECODERS)
   readonly #patienceMs: number | null
-  #outage: Failure | null = null
-  #answerCount = 0
-  #anySchemas: RegistryAnySchemas | null = null
+  #cache = new RegistryCache()
+  #topicSubjects: readonly string[] = []
 
   constructor(registry: RegistryClient | null, clock: MonotonicClock, patienceMs: number | null = null) {
     this.#patienceMs = patienceMs
@@ -147,6 +162,20 @@ export class SchemaDecoders {
     return decoders
   }
 
+  /** Returns the decoders for the ids in a topic. They share the cache and the outages of these. */
+  forTopic(topic: string | undefined): SchemaDecoders {
+    const decoders = new SchemaDecoders(this.#registry, this.#clock, this.#patienceMs)
+    decoders.#glue = this.#glue
+    decoders.#apicurio = this.#apicurio
+    decoders.#cache = this.#cache
+    decoders.#topicSubjects = topic === undefined ? [] : listTopicSubjects(topic)
+    return decoders
+  }
+
+  #nameOf(key: SchemaIdOrGuid): string {
+    return typeof key === 'number' ? `${key} ${this.#topicSubjects[0] ?? ''}` : key
+  }
+
   /** @throws AppError with code `unsupported` if the connection has only AWS Glue. */
   get registry(): RegistryClient {
     if (this.#registry === null) throw new AppError('unsupported', 'The connection has no schema registry.')
@@ -159,9 +188,30 @@ export class SchemaDecoders {
     return Boolean(key.startsWith('glue:') ? this.#glue : this.#apicurio)
   }
 
-  /** Returns the schema of any kind of id. Only Confluent's are cached. */
-  async fetch(key: SchemaIdOrGuid): Promise<ResolvedSchema> {
-    if (!isVendorKey(key)) return this.registry.schema(key)
+  /** Returns the schema of any kind of id. Only Confluent's are cached. @throws AppError if the keys and values disagree about the id. */
+  async fetch(key: SchemaIdOrGuid, context?: string): Promise<ResolvedSchema> {
+    if (context !== undefined) return this.registry.schema(key, `:${context}:`)
+    const [{ schema }, other] = await this.#fetchAll(key)
+    if (other === undefined) return schema
+    throw new AppError(
+      'unsupported',
+      `The id ${key} means different schemas in ${this.#topicSubjects.join(' and ')}, which are in different contexts. Loupe can read such records, but cannot write or convert them.`,
+    )
+  }
+
+  /** Returns the versions that use a schema, in the context that the topic gives its id. */
+  listSubjectVersions(key: SchemaIdOrGuid) {
+    const decoder = this.#cache.decoders.get(this.#nameOf(key))
+    const subject = decoder !== undefined && 'codec' in decoder ? decoder.subject : this.#topicSubjects[0]
+    return this.registry.listSubjectVersions(key, { subject })
+  }
+
+  async #fetchAll(key: SchemaIdOrGuid): ReturnType<typeof findSchemasOfId> {
+    if (!isVendorKey(key)) return findSchemasOfId(this.registry, key, this.#topicSubjects)
+    return [{ subject: undefined, schema: await this.#fetchFromVendor(key) }]
+  }
+
+  async #fetchFromVendor(key: string): Promise<ResolvedSchema> {
     const frame = parseVendorKey(key)
     if (frame.kind === 'glue' && this.#glue) return fetchGlueSchema(systemRuntime, this.#glue, frame.id)
     if (frame.kind !== 'glue' && this.#apicurio)
@@ -171,15 +221,15 @@ export class SchemaDecoders {
 
   /** Returns the cached decoder or failure for a schema, or undefined if the schema must be loaded first. */
   find(key: SchemaIdOrGuid): SchemaDecoder | undefined {
-    const decoder = this.#decoders.get(key)
+    const decoder = this.#cache.decoders.get(this.#nameOf(key))
     if (decoder !== undefined) return decoder
     const nowMs = this.#clock.monotonicMs()
-    for (const [failedKey, { expiresAtMs }] of this.#failures)
-      if (expiresAtMs <= nowMs) this.#failures.delete(failedKey)
-    const failure = this.#failures.get(key)
+    for (const [failedKey, { expiresAtMs }] of this.#cache.failures)
+      if (expiresAtMs <= nowMs) this.#cache.failures.delete(failedKey)
+    const failure = this.#cache.failures.get(this.#nameOf(key))
     if (failure !== undefined) return failure
-    if (this.#outage !== null && this.#outage.expiresAtMs > nowMs) return this.#outage
-    if (this.#failures.size < MAX_FAILURES) return undefined
+    if (this.#cache.outage !== null && this.#cache.outage.expiresAtMs > nowMs) return this.#cache.outage
+    if (this.#cache.failures.size < MAX_FAILURES) return undefined
     return {
       reason: `Schema ${key} was not requested, because ${MAX_FAILURES} other schema lookups have just failed.`,
       cause: 'outage',
@@ -188,7 +238,7 @@ export class SchemaDecoders {
 
   /** Returns the subjects of a loaded schema, or undefined if the schema must be loaded first. */
   findSubjects(key: SchemaIdOrGuid): SchemaSubjects | undefined {
-    const entry = this.#subjects.get(key)
+    const entry = this.#cache.subjects.get(this.#nameOf(key))
     return (
       entry && {
         names: entry.names,
@@ -204,7 +254,7 @@ export class SchemaDecoders {
 
   /** Asks for the latest version, unless an answer is younger than `maxAgeMs`. Never rejects, and never waits for long. The key of a Glue schema stands for its subject. */
   async readVersions(subject: string, maxAgeMs: number): Promise<SchemaVersions> {
-    const known = this.#versions.get(subject)
+    const known = this.#cache.versions.get(subject)
     if (known !== undefined && this.#clock.monotonicMs() - known.readAtMs < maxAgeMs) return known
     const aborter = new AbortController()
     const stopWatching = this.#watchSilence(() => aborter.abort())
@@ -214,7 +264,7 @@ export class SchemaDecoders {
       ? findLatestGlueId(systemRuntime, glue, parseVendorKey(subject).id).then((each) => `glue:${each}`)
       : this.#findId(subject, 'latest', aborter.signal)
     const id = await whenFound.catch(() => undefined).finally(stopWatching)
-    if (id !== undefined) this.#answerCount += 1
+    if (id !== undefined) this.#cache.answerCount += 1
     let numbers: Promise<number[]> | undefined
     const earlierIds: Promise<number | null>[] = []
     const findEarlierId = async (index: number) => {
@@ -225,7 +275,7 @@ export class SchemaDecoders {
     }
     const latestId = id === undefined ? (known?.latestId ?? null) : id
     const versions = { latestId, isUnread: id === undefined, findEarlierId }
-    this.#versions.set(subject, { ...versions, readAtMs: this.#clock.monotonicMs() })
+    this.#cache.versions.set(subject, { ...versions, readAtMs: this.#clock.monotonicMs() })
     return versions
   }
 
@@ -241,15 +291,17 @@ export class SchemaDecoders {
       type === 'PROTOBUF' && [{ text }, ...references].some((file) => file.text.includes(ANY_FILE))
     if (!hasAny || this.#registry === null) return undefined
     const { RegistryAnySchemas } = await import('./registry-any-schemas.ts')
-    this.#anySchemas ??= new RegistryAnySchemas(this.#registry, this.#clock)
-    await this.#anySchemas.refresh()
-    return this.#anySchemas
+    this.#cache.anySchemas ??= new RegistryAnySchemas(this.#registry, this.#clock)
+    await this.#cache.anySchemas.refresh()
+    return this.#cache.anySchemas
   }
 
   /** Loads a schema and its subjects. Never rejects: after a failure, `find` returns the reason. */
   load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
-    const load = this.#loads.get(key) ?? this.#load(key).finally(() => this.#loads.delete(key))
-    this.#loads.set(key, load)
+    const load =
+      this.#cache.loads.get(this.#nameOf(key)) ??
+      this.#load(key).finally(() => this.#cache.loads.delete(this.#nameOf(key)))
+    this.#cache.loads.set(this.#nameOf(key), load)
     return new Promise((resolve) => {
       const stopWatching = this.#watchSilence((waitedMs) => resolve(this.#reportSlowLoad(key, waitedMs)))
       void load.then(resolve).finally(stopWatching)
@@ -260,19 +312,19 @@ export class SchemaDecoders {
   #watchSilence(onSilence: (waitedMs: number) => void): () => void {
     const patienceMs = this.#patienceMs
     if (patienceMs === null) return () => {}
-    let answerCount = this.#answerCount
+    let answerCount = this.#cache.answerCount
     const timer = setInterval(() => {
-      if (answerCount === this.#answerCount) {
+      if (answerCount === this.#cache.answerCount) {
         clearInterval(timer)
         onSilence(patienceMs)
       }
-      answerCount = this.#answerCount
+      answerCount = this.#cache.answerCount
     }, patienceMs)
     return () => clearInterval(timer)
   }
 
   #reportSlowLoad(key: SchemaIdOrGuid, waitedMs: number): SchemaDecoder {
-    const decoder = this.#decoders.get(key)
+    const decoder = this.#cache.decoders.get(this.#nameOf(key))
     if (decoder === undefined)
       return this.#cacheFailure(
         key,
@@ -281,8 +333,8 @@ export class SchemaDecoders {
           `${isVendorKey(key) ? `The registry of ${key}` : this.#registry?.label} gave no answer in ${waitedMs / 1_000} s.`,
         ),
       )
-    this.#subjects.set(key, {
-      names: this.#subjects.get(key)?.names ?? null,
+    this.#cache.subjects.set(this.#nameOf(key), {
+      names: this.#cache.subjects.get(this.#nameOf(key))?.names ?? null,
       loadedAtMs: this.#clock.monotonicMs(),
     })
     return decoder
@@ -291,31 +343,40 @@ export class SchemaDecoders {
   async #load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     // The subjects are optional: not every registry lists them, and not every user may read them.
     const listVersions = async () =>
-      isVendorKey(key) ? null : await this.#registry?.listSubjectVersions(key).catch(() => null)
+      isVendorKey(key) || this.#registry === null
+        ? null
+        : await this.listSubjectVersions(key).catch(() => null)
     const knownDecoder = this.find(key)
     const whenListed = knownDecoder === undefined ? listVersions() : null
     const decoder = knownDecoder ?? (await this.#loadDecoder(key))
-    if ('codec' in decoder && decoder.anySchemas?.isStale) await this.#anySchemas?.refresh()
+    if ('codec' in decoder && decoder.anySchemas?.isStale) await this.#cache.anySchemas?.refresh()
     if ('reason' in decoder || this.findSubjects(key)?.isStale === false) return decoder
-    const versions = (await (whenListed ?? listVersions())) ?? null
-    if (versions !== null) this.#answerCount += 1
-    const names = versions?.map(({ subject }) => subject) ?? this.#subjects.get(key)?.names ?? null
-    if (this.#decoders.has(key)) this.#subjects.set(key, { names, loadedAtMs: this.#clock.monotonicMs() })
+    // The early request has named the subject of the values.
+    const versions = await ((decoder.subject === this.#topicSubjects[0] && whenListed) || listVersions())
+    if (versions !== null) this.#cache.answerCount += 1
+    const names =
+      versions?.map(({ subject }) => subject) ?? this.#cache.subjects.get(this.#nameOf(key))?.names ?? null
+    if (this.#cache.decoders.has(this.#nameOf(key)))
+      this.#cache.subjects.set(this.#nameOf(key), { names, loadedAtMs: this.#clock.monotonicMs() })
     return decoder
   }
 
   async #loadDecoder(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     try {
       // The codecs take longer to load than a short read of records without a schema.
-      const [schema, { openCodecOfKey }] = await Promise.all([
-        this.fetch(key),
+      const [[found, ofKeys], { openCodecOfKey }] = await Promise.all([
+        this.#fetchAll(key),
         import('#broker/serde/vendor-codec'),
       ])
-      const anySchemas = await this.loadAnySchemas(schema)
-      const decoder = { schema, codec: openCodecOfKey(key, schema, { anySchemas }), anySchemas }
-      this.#decoders.set(key, decoder)
-      this.#outage = null
-      this.#answerCount += 1
+      const open = async ({ subject, schema }: SchemaOfId) => {
+        const anySchemas = await this.loadAnySchemas(schema)
+        const codec = openCodecOfKey(key, schema, { anySchemas })
+        return { subject, schema, codec, anySchemas, sharesId: ofKeys !== undefined }
+      }
+      const decoder = { ...(await open(found)), ...(ofKeys && { ofKeys: await open(ofKeys) }) }
+      this.#cache.decoders.set(this.#nameOf(key), decoder)
+      this.#cache.outage = null
+      this.#cache.answerCount += 1
       return decoder
     } catch (error) {
       return this.#cacheFailure(key, error)
@@ -328,20 +389,20 @@ export class SchemaDecoders {
     const failedCall = findServiceError(error)
     if (failedCall?.isTemporary || isRetriable || code === 'not-connected' || code === 'timeout') {
       const reason = `${asSentence(describeError(error))} Loupe waits ${OUTAGE_BACKOFF_MS / 1_000} s before it asks again.`
-      this.#outage = {
+      this.#cache.outage = {
         reason,
         cause: 'outage',
         expiresAtMs: nowMs + OUTAGE_BACKOFF_MS,
         ...(failedCall?.isTemporary && { temporaryError: failedCall }),
       }
-      return this.#outage
+      return this.#cache.outage
     }
     const expiresAtMs = nowMs + FAILURE_CACHE_TTL_MS
     const failure: Failure =
       code === 'not-found' || failedCall?.status === 404
         ? { reason: `The schema registry has no schema with the id ${key}.`, cause: 'missing', expiresAtMs }
         : { reason: `Schema ${key} cannot be used: ${describeError(error)}`, cause: 'invalid', expiresAtMs }
-    this.#failures.set(key, failure)
+    this.#cache.failures.set(this.#nameOf(key), failure)
     return failure
   }
 }

@@ -107,6 +107,8 @@ export class SchemaMatcher {
   match(payload: SchemaPayload, sizeBytes: number): PayloadWithDecoder | null | undefined {
     const { key } = payload
     const decoder = this.#schemas.find(key)
+    if (this.#part === 'key' && decoder !== undefined && 'ofKeys' in decoder)
+      return { payload, decoder: decoder.ofKeys, isCertain: true }
     if (this.#topic === null || payload.isInHeader || isVendorKey(key))
       return decoder && { payload, decoder, isCertain: true }
     const mayBeLong = sizeBytes === LONG_BYTES

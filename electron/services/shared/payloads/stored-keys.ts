@@ -82,7 +82,7 @@ export class StoredKeys {
   constructor(source: KeySource) {
     this.#source = source
     this.#limits = { ...SEARCH_LIMITS, ...source.limits }
-    this.#index = new KeyIndex(new KeyIdentities(source.schemas, this.#limits.maxSchemas))
+    this.#index = new KeyIndex(new KeyIdentities(source.schemas, this.#limits.maxSchemas, source.topic))
   }
 
   /** The offset at which each partition with records ended when the search began. Null if the topic could not be read. */

@@ -31,6 +31,8 @@ const NONE: readonly never[] = []
 export interface RecordColumnsOptions {
   readonly rows: readonly RecordPreview[]
   readonly formats: PayloadFormats
+  /** Selects the context of the schema ids. */
+  readonly topic?: string | undefined
   /** True if the rows stand for the topic, so that a field which is the same in all of them can be hidden. */
   readonly hidesConstants: boolean
   /** True if each field has a column, in the order of the records. */
@@ -54,7 +56,7 @@ export function useRecordColumns(options: RecordColumnsOptions) {
   const { timeZone } = useSettings().settings
   const { seen, onVisibleRows } = useSeenFields(options)
   const { fields: seenFields, order, keyLength, positionLength, hasKeys } = seen
-  const schemas = useDeclaredFields(seen)
+  const schemas = useDeclaredFields(seen, options.topic)
   const namedPaths = useMemo(() => findNamedPaths(seenFields, namedFields), [seenFields, namedFields])
   const fields = useMemo(() => {
     const savedFields =
@@ -131,7 +133,10 @@ function useSeenFields(options: RecordColumnsOptions) {
 }
 
 /** Without its schema, a column has the type of its values. */
-function useDeclaredFields({ schemaKeys, fields }: SeenFields): readonly (readonly DeclaredField[])[] {
+function useDeclaredFields(
+  { schemaKeys, fields }: SeenFields,
+  topic: string | undefined,
+): readonly (readonly DeclaredField[])[] {
   // The first names tell which message of a Protobuf schema the records have.
   const names = [...new Set([...fields.values()].flatMap(({ storedPath }) => storedPath?.[0] ?? []))].slice(
     0,
@@ -141,7 +146,7 @@ function useDeclaredFields({ schemaKeys, fields }: SeenFields): readonly (readon
   const connectionId = useConnectionId()
   return useQueries({
     queries: schemaKeys.map((schemaKey) => ({
-      ...contractQuery(client, 'messages.fields', { connectionId, schemaKey, names }),
+      ...contractQuery(client, 'messages.fields', { connectionId, schemaKey, names, topic }),
       staleTime: Number.POSITIVE_INFINITY,
       retry: false,
     })),

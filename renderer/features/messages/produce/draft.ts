@@ -31,8 +31,15 @@ export type DraftSchema =
 
 export function toEncodingSchema(schema: DraftSchema): EncodingSchema {
   if (!('id' in schema)) return schema
-  const { id, message, ignoreRules, types } = schema
-  return { id, message, ...(ignoreRules && { ignoreRules }), ...(types && { types }) }
+  const { id, message, ignoreRules, types, subject } = schema
+  const context = /^:(\.[^:]+):/.exec(subject)?.[1]
+  return {
+    id,
+    message,
+    ...(context && { context }),
+    ...(ignoreRules && { ignoreRules }),
+    ...(types && { types }),
+  }
 }
 
 /** The draft of a key, value or header. It keeps the content of every mode, so switching modes loses nothing. */

@@ -60,6 +60,7 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
   )
   const { fields, schemas, namedPaths, onVisibleRows, ...found } = useRecordColumns({
     rows: model.rows,
+    topic: scan.input?.topics[0]?.topic,
     earlierRows: rows === model.rows ? undefined : rows,
     // Until the scan with another format starts, the rows are still those of the earlier one.
     formats: scan.input?.formats ?? formats,

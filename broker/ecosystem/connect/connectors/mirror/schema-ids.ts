@@ -4,6 +4,7 @@ import type { TopicPartition } from '../../../../client/index.ts'
 import { basicAuthorization, type HttpEndpoint } from '../../../../http/http-client.ts'
 import { compareSchemaId } from '../../../../registry-client/compare-schema-id.ts'
 import type { RegistryClient } from '../../../../registry-client/registry-client.ts'
+import { listTopicSubjects } from '../../../../registry-client/subject-name.ts'
 import type { RecordView } from '../../../../wire/record.ts'
 import { type Config, splitList } from '../../settings.ts'
 import type { CheckedSide } from './checked-sides.ts'
@@ -90,7 +91,7 @@ export async function compareSchemaIds(
   for (const [id, topic] of [...uses].sort(([a], [b]) => a - b)) {
     if (refusedTopics.has(topic)) continue
     try {
-      const difference = await compareSchemaId(id, { source, target })
+      const difference = await compareSchemaId(id, { source, target }, listTopicSubjects(topic))
       if (difference === null) continue
       if (target !== null && difference === 'missing') {
         findings.missingIds.push({ id, topic })

@@ -108,7 +108,10 @@ class RegistryConverter implements Converter {
   readonly #context: PluginContext & { readonly noteChange?: NoteChange }
   readonly #subjects = new BoundedCache<string, Promise<string>>(MAX_CACHED_SCHEMAS)
   readonly #registry: RegistryClient
-  readonly #readers = new BoundedCache<SchemaIdOrGuid, (payload: Buffer) => Data>(MAX_CACHED_SCHEMAS)
+  /** By topic, whose subject decides the context of an id. */
+  readonly #readers = new BoundedCache<string, BoundedCache<SchemaIdOrGuid, (payload: Buffer) => Data>>(
+    MAX_CACHED_SCHEMAS,
+  )
   /** By schema, and then by topic. */
   readonly #writers = new WeakMap<Schema, Map<string, (value: Value) => Buffer>>()
   /** By subject and text, because a source can create an equal schema for each record. */
@@ -147,7 +150,7 @@ class RegistryConverter implements Converter {
       : write(value)
   }
 
-  toData(bytes: Buffer | null): Data | Promise<Data> {
+  toData(bytes: Buffer | null, topic: string): Data | Promise<Data> {
     if (bytes === null) return NULL_DATA
     const frame = readSchemaFrame(bytes)
     if (frame === null)
@@ -155,8 +158,10 @@ class RegistryConverter implements Converter {
         `Unknown magic byte: the bytes do not start with a schema id. ${/^\s*[{[]/.test(bytes.toString('utf8', 0, 20)) ? 'They look like JSON, so use JsonConverter.' : 'They were written without a registry.'}`,
       )
     const payload = bytes.subarray(frame.sizeBytes)
-    const read = this.#readers.get(frame.key)
-    return read === undefined ? this.#fetch(frame.key).then((created) => created(payload)) : read(payload)
+    const read = this.#readers.get(topic)?.get(frame.key)
+    return read === undefined
+      ? this.#fetch(frame.key, topic).then((created) => created(payload))
+      : read(payload)
   }
 
   async #register(schema: Schema, topic: string): Promise<(value: Value) => Buffer> {
@@ -226,8 +231,8 @@ class RegistryConverter implements Converter {
     return { id: DRAFT_ID, schema: { ...latest?.schema, ...schema, imports: [] } }
   }
 
-  async #fetch(key: SchemaIdOrGuid): Promise<(payload: Buffer) => Data> {
-    const schema = await nullIfNotFound(this.#registry.schema(key))
+  async #fetch(key: SchemaIdOrGuid, topic: string): Promise<(payload: Buffer) => Data> {
+    const schema = await nullIfNotFound(this.#registry.schema(key, `${topic}-${this.#part}`))
     if (schema === null) throw new DataError(`${this.#registry.label} answered 404: Schema ${key} not found.`)
     if (schema.type !== this.#format.type) {
       const [name = ''] = FORMATS.find((format) => format[1] === schema.type) ?? []
@@ -237,7 +242,9 @@ class RegistryConverter implements Converter {
     }
     const format = await this.#format.load()
     const read = asDataErrors(() => format.createReader(schema))
-    return this.#readers.getOrCreate(key, () => (payload) => asDataErrors(() => read(payload)))
+    return this.#readers
+      .getOrCreate(topic, () => new BoundedCache(MAX_CACHED_SCHEMAS))
+      .getOrCreate(key, () => (payload) => asDataErrors(() => read(payload)))
   }
 }
 
