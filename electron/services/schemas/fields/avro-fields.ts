@@ -111,7 +111,7 @@ class AvroFieldLister {
       const branches = schema.map((branch: JsonValue) => this.#describeType(branch, namespace))
       return {
         text: formatUnionType(branches.map(({ text }) => text)),
-        signature: branches.map(({ signature }) => signature).join(' or '),
+        signature: formatUnionType(branches.map(({ signature }) => signature).sort()),
         recordTypes: branches.flatMap(({ recordTypes }) => recordTypes),
       }
     }

@@ -142,7 +142,7 @@ class PropertyCollector {
 function unionType(members: readonly TypeInfo[]): TypeInfo {
   return {
     text: formatUnionType([...new Set(members.map(({ text }) => text))]),
-    signature: members.map(({ signature }) => signature).join(' or '),
+    signature: formatUnionType(members.map(({ signature }) => signature).sort()),
     objectSchemas: members.flatMap(({ objectSchemas }) => objectSchemas),
   }
 }
