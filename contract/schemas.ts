@@ -185,6 +185,18 @@ export const DraftCheck = z.discriminatedUnion('type', [
     sameAsVersion: z.number().int().nullable(),
     /** One entry per level, in the order of `CompatibilityLevel`. */
     levels: z.array(CompatibilityLevelCheck),
+    /**
+     * Why a merge must stop even if the registry accepts the draft: stored values change their meaning, Loupe cannot check a
+     * change, libraries refuse the schema, or the subject is not the intended one. At most `MAX_PROBLEMS_PER_LEVEL`.
+     */
+    objections: z.array(
+      z.object({
+        version: z.number().int().nullable(),
+        position: TextPosition.nullable(),
+        message: z.string(),
+        isAboutSubject: z.boolean().optional(),
+      }),
+    ),
     /** The fields in which the draft differs from the latest version. */
     changes: z.array(FieldChange),
     /** Set if the subject has no version, so that nothing was compared. */
@@ -335,7 +347,7 @@ export const schemas = {
     output: DraftCheck,
   }),
   checkFiles: query({
-    doc: 'Checks files that can import each other, each against every subject that it belongs to. An import is resolved among the files first, and then in the registry. Nothing is registered. `subject` is null if a file matches no subject.',
+    doc: 'Checks files that can import each other, each against every subject that it belongs to. An import is resolved among the files first, and then in the registry. Nothing is registered. `subject` is null if a file matches no subject, which is an objection unless another file imports it.',
     input: z.object({ connectionId: ConnectionId, files: z.array(SchemaFile).min(1).max(MAX_CHECKED_FILES) }),
     output: z.array(z.object({ path: z.string(), subject: SubjectName.nullable(), check: DraftCheck })),
   }),

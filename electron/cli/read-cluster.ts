@@ -261,6 +261,8 @@ export async function checkSchema(
   return describeCheck(target.subject, check, { listsEveryField })
 }
 
+const HARM_FIX = 'Keep the field and add a new one, or set the level NONE to accept the change'
+
 /** Returns the verdict at the subject's compatibility level, with its reasons. */
 export function describeCheck(
   subject: string,
@@ -275,16 +277,20 @@ export function describeCheck(
   // If the level is unknown, both directions can matter.
   const { warnings = [], warningCount = 0 } =
     check.levels.find((each) => each.level === (level ?? 'FULL')) ?? {}
+  const isAccepted = verdict?.isAccepted ?? (level === null ? null : findings.length === 0)
+  const { objections } = check
+  const isObjected = isAccepted !== false && objections.length > 0
   const omittedCount = warningCount - warnings.length
   return {
     facts: {
       subject,
       compatibility: level,
-      isCompatible: verdict?.isAccepted ?? (level === null ? null : findings.length === 0),
-      decidedBy: verdict === null ? 'loupe' : 'registry',
+      isCompatible: isObjected ? false : isAccepted,
+      decidedBy: verdict === null || isObjected ? 'loupe' : 'registry',
       sameAsVersion,
       ...(check.isNewSubject && { isNewSubject: true }),
     },
+    ...(isObjected && { isObjected }),
     ...(check.inheritedReferences && { references: check.inheritedReferences }),
     problems: [
       ...findings.map(({ version, position, message, fix }) => ({
@@ -294,15 +300,27 @@ export function describeCheck(
         fix: fix?.label ?? null,
       })),
       ...reasons.map((problem) => ({ version: null, line: null, problem, fix: null })),
+      ...objections.map(({ version, position, message, isAboutSubject }) => ({
+        version,
+        line: position?.line ?? null,
+        problem: message,
+        fix: isAboutSubject
+          ? 'Name the subject as SUBJECT=FILE, even if it is new'
+          : version === null
+            ? null
+            : HARM_FIX,
+      })),
     ],
     changes: listsEveryField
       ? check.changes.map(({ partOf: _partOf, ...change }) => change)
       : foldFieldChanges(check.changes),
     warnings: [
-      ...warnings.map(
-        ({ version, position, message }) =>
-          `Compared with version ${version}${position === null ? '' : `, in line ${position.line}`}: ${message}`,
-      ),
+      ...warnings
+        .filter((each) => !objections.some(({ message }) => message === each.message))
+        .map(
+          ({ version, position, message }) =>
+            `Compared with version ${version}${position === null ? '' : `, in line ${position.line}`}: ${message}`,
+        ),
       ...(omittedCount > 0 ? [`Only ${warnings.length} of ${warningCount} warnings are listed.`] : []),
     ],
   }

@@ -323,7 +323,7 @@ it.each(['', ':.staging:'])(
     expect(await check(2)).toMatchObject({
       sameAsVersion: null,
       verdict: { isAccepted: true },
-      levels: [0, 1, 1, 1, 1, 2, 2].map((warningCount) => ({ problemCount: 0, warningCount })),
+      levels: [0, 1, 1, 2, 2, 2, 2].map((warningCount) => ({ problemCount: 0, warningCount })),
     })
   },
 )
@@ -448,6 +448,60 @@ describe('schemas that import each other', () => {
     ).toEqual(expected)
     const json = { 'x.json': '{"properties":{"a":{"$ref":"../set/y.json"}}}', 'y.json': '{"type":"object"}' }
     expect(await checkFiles('JSON', json)).toEqual(expected)
+  })
+
+  const listObjections = async (type: SchemaText['type'], texts: Record<string, string>) => {
+    const files = Object.entries(texts).map(([name, text]) => ({ path: `/repo/set/${name}`, type, text }))
+    return (await schemasService.checkFiles({ connectionId, files }, context())).map(
+      ({ subject, check }) =>
+        `${subject} ${check.type === 'invalid' ? check.message : check.objections.length}`,
+    )
+  }
+
+  it('objects to a file without a subject, unless a checked file imports it', async () => {
+    await registerProto(':.staging:set-bills-value', proto('message Bill { int64 total = 1; }'))
+    const tax = proto('message Tax { int64 units = 1; }')
+    const bill = proto('import "tax.proto"; message Bill { int64 total = 1; Tax tax = 2; }')
+    expect(await listObjections('PROTOBUF', { 'bill.proto': bill, 'tax.proto': tax })).toEqual([
+      ':.staging:set-bills-value 0',
+      'null 0',
+    ])
+    expect(await listObjections('PROTOBUF', { 'tax.proto': tax })).toEqual(['null 1'])
+  })
+
+  it('finds the subject of a renamed record only by its alias or by the name of its file', async () => {
+    await callRegistry('POST', 'subjects/set-trips-value/versions', {
+      schema: avroRecordSchema('set.Trip', idField).text,
+    })
+    const renamed = avroRecordSchema('set.Journey', idField).text
+    const aliased = JSON.stringify({ ...JSON.parse(renamed), aliases: ['Trip'] })
+    expect(
+      await listObjections('AVRO', {
+        'a.avsc': renamed,
+        'b.avsc': aliased,
+        'set-trips.schema.json': aliased,
+      }),
+    ).toEqual(['null 1', 'set-trips-value 0', 'set-trips-value 0'])
+  })
+
+  it('finds the topics of a subject that others import', async () => {
+    await registerProto('set-cents', proto('message Cents { int64 units = 1; }'))
+    const importing = (name: string, subject: string) => ({ references: [{ name, subject, version: 1 }] })
+    await registerProto(
+      'set-fee',
+      proto('import "c.proto"; message Fee { Cents net = 1; }'),
+      importing('c.proto', 'set-cents'),
+    )
+    await registerProto(
+      'tolls-value',
+      proto('import "f.proto"; message Toll { Fee fee = 1; }'),
+      importing('f.proto', 'set-fee'),
+    )
+    await adminClient().createTopics([{ name: 'tolls', partitionCount: 1, replicationFactor: 1 }])
+    expect(await schemasService.usage({ connectionId, subject: 'set-cents' }, context())).toMatchObject({
+      referencedBy: [{ subject: 'set-fee', version: 1 }],
+      topics: ['tolls'],
+    })
   })
 
   it('judges a draft whose reference an earlier draft of a plan adds', async () => {

@@ -71,6 +71,23 @@ export function parseProtoFiles(files: readonly ReferencedSchema[]): ProtoFile['
   })
 }
 
+/** Returns the paths that a valid file imports, and the types that it may use: those of these files and of their public imports. */
+export function parseVisibleImports(text: string, references: readonly ReferencedSchema[]) {
+  const { imports = [], weakImports = [] } = parseInto(new protobuf.Root(), text)
+  const paths = [...imports, ...weakImports]
+  const root = new protobuf.Root()
+  const texts = new Map(references.map((reference) => [reference.name, reference.text]))
+  const visiblePaths = new Set(paths) // grows by the public imports
+  for (const path of visiblePaths) {
+    const importedText = texts.get(path) ?? ''
+    parseInto(root, importedText)
+    for (const [, name = ''] of blankComments(importedText).matchAll(/\bimport\s+public\s*["']([^"']*)/g))
+      visiblePaths.add(name)
+  }
+  addBuiltInImports(root, [...visiblePaths], (path) => texts.has(path))
+  return { root, paths }
+}
+
 /** Returns true if a schema can import this path without providing the file. */
 export function isBuiltInImport(path: string): boolean {
   return protobuf.common.get(path) !== null || BUILT_IN_IMPORTS.has(path)

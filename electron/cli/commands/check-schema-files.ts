@@ -16,7 +16,8 @@ type CheckCall = Pick<ClusterCall, 'args' | 'client' | 'connectionId' | 'options
 
 const SCHEMA_EXTENSION = /\.(proto|avsc|json)$/i
 /** Distinguishes a schema from the other JSON files of a folder. */
-const SCHEMA_IN_JSON = /"\$schema"\s*:\s*"https?:\/\/json-schema\.org|"type"\s*:\s*"(object|record|enum)"/
+const SCHEMA_IN_JSON =
+  /"\$schema"\s*:\s*"https?:\/\/json-schema\.org|"type"\s*:\s*"(object|record|enum)"|"(\$defs|allOf|anyOf|oneOf)"\s*:/
 
 const statOf = (file: string) => (fs.existsSync(file) ? fs.statSync(file) : undefined)
 
@@ -68,20 +69,21 @@ export async function checkSchemaFiles(call: CheckCall): Promise<number> {
       listsEveryField: true,
     })
     const flaws = (check.caveats ?? []).filter(({ code }) => code === 'risk').map(({ message }) => message)
-    if (facts.isNewSubject)
+    const isUnmatched = check.objections.some(({ isAboutSubject }) => isAboutSubject)
+    if (facts.isNewSubject && !isUnmatched)
       flaws.push(
         subject === null
-          ? 'The file matches no subject, so it was only validated. Write SUBJECT=FILE to name its subject.'
+          ? 'The file has no subject yet, so it was checked as a part of the files that import it.'
           : `The subject ${subject} is new, so the file was only validated.`,
       )
     return {
       file,
       ...facts,
       subject,
-      result: toResult(facts),
+      result: isUnmatched ? 'unmatched' : toResult(facts),
       problems,
       changes,
-      warnings: [...warnings, ...flaws],
+      warnings: [...warnings, ...flaws.filter((flaw) => !problems.some(({ problem }) => problem === flaw))],
     }
   })
   if (flags.format === 'json') await terminal.print(`${JSON.stringify(rows, null, 2)}\n`)
@@ -94,7 +96,10 @@ export async function checkSchemaFiles(call: CheckCall): Promise<number> {
       if (isCompatible) return []
       const toText = (line: number | null, text: string) =>
         `${file}${line === null ? '' : `:${line}`}${subject === null ? '' : ` (${subject})`}: ${text}`
-      if (problems.length > 0) return problems.map(({ line, problem }) => toText(line, problem))
+      if (problems.length > 0)
+        return problems.map(({ line, problem, fix }) =>
+          toText(line, fix === null ? problem : `${problem} ${fix}.`),
+        )
       return toText(
         null,
         isCompatible === null
@@ -134,7 +139,7 @@ async function readFiles({ args, flags, terminal }: CheckCall): Promise<SchemaFi
     const isFolder = stats.isDirectory()
     for (const file of isFolder ? listSchemaFiles(given) : [given]) {
       const text = await readUserFile(file, terminal)
-      if (isFolder && /\.json$/i.test(file) && !SCHEMA_IN_JSON.test(text)) continue
+      if (isFolder && /(?<![.-]schema)\.json$/i.test(file) && !SCHEMA_IN_JSON.test(text)) continue
       const type = flags.type ?? (/\.avsc$/i.test(file) ? 'AVRO' : guessSchemaType(text))
       const absolutePath = path.resolve(file).replaceAll(path.sep, '/')
       files.set(JSON.stringify([absolutePath, subject]), {

@@ -53,7 +53,7 @@ const get = readCommand({
 const check = readCommand({
   usage: 'check <files...>',
   summary:
-    'check SUBJECT FILE, or files and folders that import each other; the exit code is 1 if a schema is incompatible',
+    'check SUBJECT FILE, or files and folders that import each other; the exit code is 1 if a schema is incompatible, misreads stored values, or has no subject',
   examples: [
     'schemas check orders-value order.avsc',
     'schemas check proto/',
@@ -63,12 +63,13 @@ const check = readCommand({
   needsBrokers: false,
   run: async (call) => {
     if (!(await isSubjectAndFile(call))) return checkSchemaFiles(call)
-    const { facts, warnings, ...lists } = await checkSchema(call, await readDraft(call), {
+    const { facts, warnings, isObjected, ...lists } = await checkSchema(call, await readDraft(call), {
       listsEveryField: call.flags.format !== 'table',
     })
     if (call.flags.format === 'table') lists.changes = foldDocChanges(lists.changes)
     const { isNewSubject, ...columns } = facts
-    const table = isNewSubject ? { ...columns, isCompatible: 'new subject' } : columns
+    const table =
+      isNewSubject && facts.isCompatible !== false ? { ...columns, isCompatible: 'new subject' } : columns
     await printObject(call, { json: { ...facts, warnings }, table, csv: columns }[call.flags.format], lists)
     noteWarnings(call, warnings)
     const { isCompatible, compatibility: level } = facts
@@ -76,6 +77,8 @@ const check = readCommand({
       return reportFailures(call, [
         'The schema is not checked: the registry tells this login neither its verdict nor the compatibility level.',
       ])
+    if (isObjected)
+      return reportFailures(call, ['The registry may accept the schema, but it does not pass the check.'])
     const refusal =
       level === null || level === 'NONE'
         ? 'The registry refuses the schema.'

@@ -170,11 +170,11 @@ export const READ_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'check_schema',
     description:
-      'Checks whether the registry would accept a new version of a schema. Returns each incompatibility with its line and a fix, the changed fields, and warnings about harmful or unchecked changes. Does not register the schema.',
+      'Checks whether the registry would accept a new version of a schema, and whether stored values keep their meaning. Returns each incompatibility with its line and a fix, the changed fields, and warnings about harmful or unchecked changes. Does not register the schema.',
     effect: 'read',
     input: DRAFT_INPUT,
     run: async (input, target) => {
-      const { facts, ...lists } = await checkSchema(target, toDraft(input))
+      const { facts, isObjected: _isObjected, ...lists } = await checkSchema(target, toDraft(input))
       return { ...facts, ...lists }
     },
   }),

@@ -7,7 +7,7 @@ function check(type: 'AVRO' | 'JSON' | 'PROTOBUF', previous: unknown, next: unkn
     const text = type === 'PROTOBUF' ? String(schema) : JSON.stringify(schema)
     return { type, text, references: [], parsed: schemaFormats[type].parse(text, []) }
   }
-  const levels = checkCompatibilityLevels(resolve(next), [{ ...resolve(previous), version: 1 }])
+  const { levels } = checkCompatibilityLevels(resolve(next), [{ ...resolve(previous), version: 1 }])
   return (name: string) => levels.find(({ level }) => level === name)?.problems
 }
 
@@ -88,6 +88,6 @@ it.each([
       }
     })
     .reverse()
-  const levels = draft && checkCompatibilityLevels(draft, versions.reverse())
+  const levels = draft && checkCompatibilityLevels(draft, versions.reverse()).levels
   expect(levels?.find(({ level }) => level === 'FULL')).toMatchObject({ problemCount: 0, warningCount })
 })

@@ -25,29 +25,27 @@ export interface CheckedVersion extends ResolvedSchema {
 }
 
 /**
- * Returns the incompatibilities of the draft for each compatibility level. `versions` must be ordered from the oldest
- * to the latest.
+ * Returns the incompatibilities of the draft for each compatibility level. `harms` are the warnings about stored records that the
+ * draft misreads or can refuse. `versions` must be ordered from the oldest to the latest.
  */
 export function checkCompatibilityLevels(
   draft: ResolvedSchema,
   versions: readonly CheckedVersion[],
-): readonly CompatibilityLevelCheck[] {
+): { readonly levels: CompatibilityLevelCheck[]; readonly harms: CompatibilityProblem[] } {
   const compare = memoizeComparisons(compareSchemas)
   const findRisks = memoizeComparisons((previous, next) =>
     previous.type === next.type ? schemaFormats[next.type].findRisks(previous.parsed, next.parsed) : [],
   )
   const describeProblem = createProblemDescriber(draft, versions)
-  const reusedNumbers = listReusedNumbers(draft, versions)
-  return CompatibilityLevel.options.map((level) => {
+  const harms = listHarms(draft, versions, findRisks)
+  const levels = CompatibilityLevel.options.map((level) => {
     const problems = checkCompatibility(compare, draft, { level, versions })
     const risks = [
-      ...(level === 'NONE' ? [] : reusedNumbers),
+      ...(level === 'NONE' ? [] : harms),
       ...checkCompatibility(findRisks, draft, { level, versions }),
     ]
     // A changed keyword has the same warning in both directions.
-    const warnings = [
-      ...Map.groupBy(risks, ({ version, path, message }) => `${version} ${path} ${message}`).values(),
-    ].flatMap((equalRisks) => equalRisks.slice(0, 1))
+    const warnings = keepFirsts(risks, ({ version, path, message }) => `${version} ${path} ${message}`)
     return {
       level,
       problemCount: problems.length,
@@ -56,21 +54,37 @@ export function checkCompatibilityLevels(
       warnings: warnings.slice(0, MAX_PROBLEMS_PER_LEVEL).map(describeProblem),
     }
   })
+  return { levels, harms: harms.slice(0, MAX_PROBLEMS_PER_LEVEL).map(describeProblem) }
 }
 
-/** A reservation protects records of any age, so all versions count. A number that the latest version already reuses is no change. */
-function listReusedNumbers(draft: ResolvedSchema, versions: readonly CheckedVersion[]): VersionProblem[] {
-  const find = (previous: ResolvedSchema, next = previous) =>
-    previous.type === next.type
-      ? (schemaFormats[next.type].findReusedNumbers?.(previous.parsed, next.parsed) ?? [])
-      : []
-  const problems = versions.flatMap((previous) => {
-    const knownPaths = new Set(find(previous, versions.at(-1)).map(({ path }) => path))
-    return find(previous, draft)
-      .filter(({ path }) => !knownPaths.has(path))
-      .map((problem) => ({ ...problem, version: previous.version, direction: 'backward' as const }))
-  })
-  return [...new Map(problems.map((problem) => [problem.path, problem])).values()]
+/** Stored records can have any version, so all versions count at every level. A harm that the latest version already does is no change. */
+function listHarms(
+  draft: ResolvedSchema,
+  versions: readonly CheckedVersion[],
+  findRisks: typeof compareSchemas,
+): VersionProblem[] {
+  const latest = versions.at(-1)
+  if (latest?.type !== draft.type) return []
+  const findHarms: typeof compareSchemas = (previous) => {
+    if (previous.type !== draft.type) return []
+    const risks = findRisks(previous, draft).filter(({ isMild }) => !isMild)
+    const knownRisks = risks.length === 0 ? [] : findRisks(previous, latest)
+    const knownMessages = new Set(knownRisks.map(({ message }) => message))
+    return risks.filter(({ message }) => !knownMessages.has(message))
+  }
+  const findReuses: typeof compareSchemas = ({ type, parsed }) =>
+    (type === draft.type && schemaFormats[type].findReusedNumbers?.(parsed, latest.parsed, draft.parsed)) ||
+    []
+  const checkAll = (find: typeof compareSchemas) =>
+    checkCompatibility(find, draft, { level: 'BACKWARD_TRANSITIVE', versions })
+  return [
+    ...keepFirsts(checkAll(findReuses), ({ path }) => path),
+    ...keepFirsts(checkAll(findHarms), ({ path, message }) => `${path} ${message}`),
+  ]
+}
+
+function keepFirsts(problems: readonly VersionProblem[], keyOf: (problem: VersionProblem) => string) {
+  return [...Map.groupBy(problems, keyOf).values()].flatMap((equalProblems) => equalProblems.slice(0, 1))
 }
 
 /** Finds the incompatibilities between two schemas, using the same rules as the built-in registry. */

@@ -1,12 +1,20 @@
 /** Checks schema files that import each other, as if they were registered in the order of their imports. */
 import path from 'node:path'
+import { parseSubject, qualifySubject } from '#broker/registry-client/subject-name'
 import { isBuiltInImport } from '#broker/serde/protobuf/parse-protobuf'
 import type { DraftCheck, SchemaFile, SchemaReference, SchemaText } from '#contract/schemas'
-import { type PendingSchemas, toVersionKey } from './parse-schema.ts'
+import { type PendingSchemas, toDraftReferences, toVersionKey } from './parse-schema.ts'
 import { isPathOf, outlineSchema, type SchemaOutline } from './schema-outline.ts'
 
 /** Stands for the version that a changed file will get. No registry reaches this number. */
 const PENDING_VERSION = 2_147_483_647
+
+const UNMATCHED = {
+  version: null,
+  position: null,
+  isAboutSubject: true,
+  message: 'The file matches no subject, so it was compared with nothing.',
+}
 
 interface LatestVersion extends Pick<SchemaText, 'type' | 'text'> {
   readonly subject: string
@@ -16,6 +24,8 @@ interface LatestVersion extends Pick<SchemaText, 'type' | 'text'> {
 
 interface Registry {
   readonly latestVersions: readonly LatestVersion[]
+  /** The context of a subject that names none. */
+  readonly context: string
   readonly checkDraft: (
     input: { subject: string; draft: SchemaText },
     pending: PendingSchemas,
@@ -39,11 +49,19 @@ export async function checkFiles(files: readonly SchemaFile[], registry: Registr
   for (const file of checker.files)
     for (const subject of file.subjects.length === 0 ? [null] : file.subjects)
       results.push({ path: file.path, subject, check: (await checker.check(file, subject)).check })
-  return results
+  return results.map((result) => {
+    const { check, subject } = result
+    if (check.type === 'invalid' || check.isNewSubject !== true) return result
+    // A named subject is meant as it is, and an imported file is checked as a part of its importer.
+    const objections = check.objections.filter(({ isAboutSubject }) => !isAboutSubject)
+    if (subject === null && !checker.importedPaths.has(result.path)) objections.unshift(UNMATCHED)
+    return { ...result, check: { ...check, objections } }
+  })
 }
 
 class FileChecker {
   readonly files: readonly OutlinedFile[]
+  readonly importedPaths = new Set<string>()
   readonly #registry: Registry
   readonly #latestVersions: readonly (LatestVersion & SchemaOutline)[]
   readonly #references: readonly SchemaReference[]
@@ -60,35 +78,45 @@ class FileChecker {
       return {
         ...file,
         ...outline,
-        subjects: file.subject === undefined ? this.#findSubjects(file, outline) : [file.subject],
+        subjects:
+          file.subject === undefined
+            ? this.#findSubjects(file, outline)
+            : [qualifySubject(file.subject, registry.context)],
       }
     })
   }
 
-  async check(file: OutlinedFile, subject: string | null): Promise<Outcome> {
-    const key = JSON.stringify([file.path, subject])
+  async check(
+    file: OutlinedFile,
+    subject: string | null,
+    context = this.#registry.context,
+  ): Promise<Outcome> {
+    // A file without a subject is checked under an unused name, which only validates the file.
+    const name = subject ?? qualifySubject(`${path.posix.basename(file.path)} (new)`, context)
+    const key = JSON.stringify([file.path, name])
     const known = this.#outcomes.get(key)
     if (known !== undefined) return known ?? refuse('The file imports itself through other files.')
     this.#outcomes.set(key, null)
-    // A file without a subject is checked under an unused name, which only validates the file.
-    const outcome = await this.#checkOnce(file, subject ?? `${path.posix.basename(file.path)} (new)`)
+    const outcome = await this.#checkOnce(file, name)
     this.#outcomes.set(key, outcome)
     return outcome
   }
 
   async #checkOnce(file: OutlinedFile, subject: string): Promise<Outcome> {
     const references: SchemaReference[] = []
+    const { context } = parseSubject(subject)
     const ownReferences = this.#latestVersions.find((each) => each.subject === subject)?.references ?? []
     for (const name of file.imports) {
-      const registered = findReference(name, ownReferences) ?? this.#findRegistered(name)
+      const registered = findReference(name, ownReferences) ?? this.#findRegistered(name, context)
       const imported = this.#findFile(name, file, registered?.subject)
       if (imported === undefined) {
         if (registered !== undefined) references.push(registered)
         continue
       }
+      this.importedPaths.add(imported.path)
       const importedSubject =
         imported.subjects.find((each) => each === registered?.subject) ?? imported.subjects[0]
-      const { check, target } = await this.check(imported, importedSubject ?? null)
+      const { check, target } = await this.check(imported, importedSubject ?? null, context)
       if (target === null)
         return refuse(`The import ${name} is invalid: ${check.type === 'invalid' ? check.message : ''}`)
       references.push({ name, ...target })
@@ -99,27 +127,33 @@ class FileChecker {
         ...ownReferences.filter((own) => !references.some(({ subject }) => subject === own.subject)),
       )
     const draft = { type: file.type, text: file.text, references }
-    const check = await this.#registry.checkDraft({ subject, draft }, this.#pending)
+    const check = await this.#registry.checkDraft(
+      { subject, draft: { ...draft, references: toDraftReferences(subject, references) } },
+      this.#pending,
+    )
     if (check.type === 'invalid') return { check, target: null }
     const target = { subject, version: check.sameAsVersion ?? PENDING_VERSION - this.#pending.size }
     if (check.sameAsVersion === null) this.#pending.set(toVersionKey(target), draft)
     return { check, target }
   }
 
-  #findSubjects(file: SchemaFile, { names }: SchemaOutline): string[] {
-    const { name: stem } = path.posix.parse(file.path)
+  #findSubjects(file: SchemaFile, { names, aliases = [] }: SchemaOutline): string[] {
+    const stem = path.posix.parse(file.path).name.replace(/[.-]schema$/i, '')
+    const nameOf = (subject: string) => parseSubject(subject).name
     const importedSubjects = new Set(
       this.#references.filter(({ name }) => file.path.endsWith(`/${name}`)).map(({ subject }) => subject),
     )
     const candidates = this.#latestVersions.filter(({ type }) => type === file.type)
     const matches = [
       ...candidates.filter(
-        ({ subject }) => importedSubjects.has(subject) || file.path.endsWith(`/${subject}`),
+        ({ subject }) => importedSubjects.has(subject) || file.path.endsWith(`/${nameOf(subject)}`),
       ),
-      ...candidates.filter((latest) => latest.names.some((name) => names.includes(name))),
-      ...candidates.filter(({ subject }) => subject === stem || subject === `${stem}-value`),
+      ...candidates.filter((latest) =>
+        latest.names.some((name) => names.includes(name) || aliases.includes(name)),
+      ),
+      ...candidates.filter(({ subject }) => [stem, `${stem}-value`].includes(nameOf(subject))),
     ]
-    return [...new Set(matches.map(({ subject }) => subject))]
+    return [...new Set(preferContext(matches, this.#registry.context).map(({ subject }) => subject))]
   }
 
   /** Of several files with the imported path, the one nearest to the importing file is meant. */
@@ -133,14 +167,28 @@ class FileChecker {
   }
 
   /** Returns a reference to the latest version of the subject that provides an import. */
-  #findRegistered(name: string): SchemaReference | undefined {
+  #findRegistered(name: string, context: string): SchemaReference | undefined {
     if (isBuiltInImport(name)) return undefined
-    const subject = findReference(name, this.#references)?.subject ?? name
-    const latest =
-      this.#latestVersions.find((each) => each.subject === subject) ??
-      this.#latestVersions.find(({ names }) => names.includes(name))
+    const [known] = preferContext(
+      this.#references.filter((each) => each.name === name),
+      context,
+    )
+    const subjects = [known?.subject, qualifySubject(name, context), name]
+    const [latest] = preferContext(
+      [
+        ...subjects.flatMap((subject) => this.#latestVersions.filter((each) => each.subject === subject)),
+        ...this.#latestVersions.filter(({ names }) => names.includes(name)),
+      ],
+      context,
+    )
     return latest && { name, subject: latest.subject, version: latest.version }
   }
+}
+
+/** Another context can have a copy that has evolved by itself. It counts only if `context` has none. */
+function preferContext<Item extends { readonly subject: string }>(items: readonly Item[], context: string) {
+  const ownItems = items.filter(({ subject }) => parseSubject(subject).context === context)
+  return ownItems.length > 0 ? ownItems : items
 }
 
 function findReference(name: string, references: readonly SchemaReference[]): SchemaReference | undefined {

@@ -1,5 +1,6 @@
 /** Parses schemas with the rules of the built-in registry. */
 import { type ParsedSchema, schemaFormats } from '#broker/ecosystem/registry/index'
+import { DEFAULT_CONTEXT, parseSubject } from '#broker/registry-client/subject-name'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { SchemaReference, SchemaText } from '#contract/schemas'
@@ -30,6 +31,19 @@ export type PendingSchemas = ReadonlyMap<string, SchemaText>
 
 export function toVersionKey({ subject, version }: Pick<SchemaReference, 'subject' | 'version'>): string {
   return `${version} ${subject}`
+}
+
+/** Without `:.:`, a draft would look for a reference in the context of its subject. */
+export function toDraftReferences(subject: string, references: Readonly<SchemaText['references']>) {
+  return references.map((reference) =>
+    hasContext(subject) && !hasContext(reference.subject)
+      ? { ...reference, subject: `:.:${reference.subject}` }
+      : reference,
+  )
+}
+
+function hasContext(subject: string): boolean {
+  return parseSubject(subject).context !== DEFAULT_CONTEXT
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Finds the names that a schema declares and imports. It works without the imports, so it cannot use the parser of the registry. */
 import path from 'node:path'
 import { walkAvroNames } from '#broker/ecosystem/registry/index'
+import { namespaceOf, toFullName } from '#broker/serde/avro/parse-avro'
 import { blankComments } from '#broker/serde/json-text/exact-json'
 import { getJsonProperty } from '#broker/serde/json-text/json-node'
 import type { SchemaText } from '#contract/schemas'
@@ -9,6 +10,8 @@ import { tryParseJsonText } from './locate-problem.ts'
 export interface SchemaOutline {
   /** The full names of the top-level types, or the `$id` or `title` of a JSON Schema. */
   readonly names: readonly string[]
+  /** The former full names of an Avro type. */
+  readonly aliases?: readonly string[]
   /** The names that references need: paths in Protobuf, full type names in Avro, and URIs in JSON Schema. */
   readonly imports: readonly string[]
 }
@@ -34,8 +37,15 @@ export function outlineSchema({ type, text }: Pick<SchemaText, 'type' | 'text'>)
   const definitions = all.filter(({ role }) => role !== 'use')
   const definedNames = new Set(definitions.map(({ fullName }) => fullName))
   const topLevelNodes = root.kind === 'array' ? root.items : [root]
+  const topLevel = definitions.filter(({ node }) => topLevelNodes.includes(node))
   return {
-    names: definitions.filter(({ node }) => topLevelNodes.includes(node)).map(({ fullName }) => fullName),
+    names: topLevel.map(({ fullName }) => fullName),
+    aliases: topLevel.flatMap(({ node, fullName }) => {
+      const list = getJsonProperty(node, 'aliases')
+      return (list?.kind === 'array' ? list.items : []).flatMap((alias) =>
+        alias.kind === 'string' ? toFullName(alias.value, namespaceOf(fullName)) : [],
+      )
+    }),
     imports: [...new Set(all.map(({ fullName }) => fullName))].filter(
       (name) => !definedNames.has(name) && !AVRO_PRIMITIVE.test(name),
     ),

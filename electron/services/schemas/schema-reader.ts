@@ -5,12 +5,7 @@ import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { askVerdict } from '#broker/registry-client/ask-verdict'
 import { listSubjects } from '#broker/registry-client/list-subjects'
-import {
-  DEFAULT_CONTEXT,
-  parseSubject,
-  qualifyReferences,
-  qualifySubject,
-} from '#broker/registry-client/subject-name'
+import { parseSubject, qualifyReferences, qualifySubject } from '#broker/registry-client/subject-name'
 import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { ImplementsArea } from '#contract/define'
@@ -27,7 +22,13 @@ import { ImpactCounter } from './draft-impact.ts'
 import { compareVersions } from './fields/compare-fields.ts'
 import { inferSchemaText } from './infer-schema.ts'
 import { describeSchemaError } from './locate-problem.ts'
-import { type PendingSchemas, parseSchema, type ResolvedSchema, toVersionKey } from './parse-schema.ts'
+import {
+  type PendingSchemas,
+  parseSchema,
+  type ResolvedSchema,
+  toDraftReferences,
+  toVersionKey,
+} from './parse-schema.ts'
 import { measureDraftImpact, readSampleValues } from './read-records.ts'
 import { createReaderCache } from './reader-cache.ts'
 import type { SchemaCall, schemasContract } from './schemas-contract.ts'
@@ -83,6 +84,7 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
       const reader = readerFor(address)
       return checkFiles(input.files, {
         latestVersions: await reader.loadLatestVersions(signal),
+        context: findUrlContext(address.schemaRegistry?.url ?? ''),
         checkDraft: (draft, pending) => checkDraft(reader, draft, { pending, signal }),
       })
     },
@@ -148,17 +150,10 @@ async function readVersions(
   }))
 }
 
-/** Without `:.:`, a draft would look for a reference in the context of its subject. */
-function toDraftReferences(subject: string, references: Readonly<SchemaText['references']>) {
-  return references.map((reference) =>
-    hasContext(subject) && !hasContext(reference.subject)
-      ? { ...reference, subject: `:.:${reference.subject}` }
-      : reference,
-  )
-}
-
-function hasContext(subject: string): boolean {
-  return parseSubject(subject).context !== DEFAULT_CONTEXT
+/** A registry qualifies each subject with the context at the end of its URL. */
+function findUrlContext(url: string): string {
+  const name = /\/contexts\/([^/,]+)\/?(?:,|$)/.exec(url)?.[1] ?? ''
+  return `.${decodeURIComponent(name).replace(/^:?\.?|:$/g, '')}`
 }
 
 /** Gives each draft the version number that it will get. */
@@ -227,27 +222,35 @@ async function checkDraft(
   const verdict = qualifiedSource.references.some((reference) => pending.has(toVersionKey(reference)))
     ? null
     : await askVerdict(reader.client, { subject, schema: source, level, versions: versionNumbers, signal })
+  const { levels, harms } = checkCompatibilityLevels(draft, versions)
+  const novelty = latest === undefined ? await describeNewSubject(reader, subject, signal) : null
+  const knownFlaws = new Set(latest && listFlaws(latest))
+  const flaws = listFlaws(draft)
+  const newFlaws = sameAsVersion === null ? flaws.filter((flaw) => !knownFlaws.has(flaw)) : []
   return {
     type: 'valid',
     level,
     verdict,
     sameAsVersion,
-    levels: [...checkCompatibilityLevels(draft, versions)],
+    levels,
+    objections: [
+      // NONE is how the owner of a subject allows any change.
+      ...(level === 'NONE'
+        ? []
+        : harms.map(({ version, position, message }) => ({ version, position, message }))),
+      ...newFlaws.map((message) => ({ version: null, position: null, message })),
+      ...(novelty?.isMistyped
+        ? [{ version: null, position: null, message: novelty.caveat.message, isAboutSubject: true }]
+        : []),
+    ].slice(0, MAX_PROBLEMS_PER_LEVEL),
     changes: comparison.changes,
     ...(latest === undefined && { isNewSubject: true }),
     ...(source.references.length > given.references.length && { inheritedReferences: source.references }),
     caveats: [
       // The verdict is complete, so a check in CI does not fail for this.
       ...comparison.caveats.map(({ message }) => advice(message, 'limited')),
-      ...(latest === undefined ? [await describeNewSubject(reader, subject, signal)] : []),
-      ...(draft.parsed.flaws ?? [])
-        .slice(0, MAX_PROBLEMS_PER_LEVEL)
-        .map((flaw) =>
-          approximate(
-            'risk',
-            `${flaw} A registry accepts that unless it normalizes schemas, but many libraries do not.`,
-          ),
-        ),
+      ...(novelty === null ? [] : [novelty.caveat]),
+      ...flaws.slice(0, MAX_PROBLEMS_PER_LEVEL).map((flaw) => approximate('risk', flaw)),
       ...(inheritedVersion
         ? [advice(`The schema gets the references of version ${inheritedVersion}.`, 'assumed')]
         : []),
@@ -260,6 +263,15 @@ async function checkDraft(
         : []),
     ],
   }
+}
+
+function listFlaws({ parsed: { flaws = [], compilerErrors = [] } }: ResolvedSchema): string[] {
+  return [
+    ...flaws.map(
+      (flaw) => `${flaw} A registry accepts that unless it normalizes schemas, but many libraries do not.`,
+    ),
+    ...compilerErrors.map((error) => `${error} A registry accepts that, but protoc does not.`),
+  ]
 }
 
 /**
@@ -303,7 +315,7 @@ async function describeNewSubject(
   reader: RegistryReader,
   subject: string,
   signal: AbortSignal,
-): Promise<Caveat> {
+): Promise<{ readonly caveat: Caveat; readonly isMistyped: boolean }> {
   // A login can check a subject without the right to list them.
   const { names } = await listSubjects(reader.client, { withDeleted: false, signal }).catch(() => ({
     names: [],
@@ -312,9 +324,20 @@ async function describeNewSubject(
   const nearest = findNearestName(subject, names)
   const isTypo =
     nearest !== null && editDistance(subject.toLowerCase(), nearest.toLowerCase()) <= MAX_TYPO_CHARACTERS
-  const meant = names.find((name) => name === `${subject}-value`) ?? (isTypo ? nearest : null)
+  const complete = names.find((name) =>
+    [name, parseSubject(name).name].some((each) => [subject, `${subject}-value`].includes(each)),
+  )
+  const meant = complete ?? (isTypo ? nearest : null)
   const message = `The subject ${subject} is new, so the schema was compared with nothing.`
-  return meant === null ? advice(message) : approximate('assumed', `${message} Did you mean ${meant}?`)
+  if (meant === null) return { caveat: advice(message), isMistyped: false }
+  // Related subjects differ in a number or in two letters, as `orders-v2` and `orders-eu` do.
+  const [letters = '', meantLetters = ''] = [subject, meant].map((name) => name.replaceAll(/\d/g, ''))
+  const sortLetters = (name: string) => name.toLowerCase().split('').sort().join()
+  const isSlip = editDistance(letters, meantLetters) === 1 || sortLetters(subject) === sortLetters(meant)
+  return {
+    caveat: approximate('assumed', `${message} Did you mean ${meant}?`),
+    isMistyped: complete !== undefined || isSlip,
+  }
 }
 
 /** The registry looks for a reference in the context of the subject that uses it. */

@@ -17,6 +17,8 @@ export interface ParsedSchema {
   readonly normalizedKey: string
   /** Sentences about what a registry accepts only without `normalize`, and what many libraries refuse. */
   readonly flaws?: readonly string[]
+  /** Sentences about what every registry accepts, but the compiler of the format refuses. */
+  readonly compilerErrors?: readonly string[]
   /** Set if the schema arrived as a Protobuf descriptor. `reducedText` is what Loupe 0.1.0 stored for it. */
   readonly descriptor?: { readonly reducedText: string }
   /** The text for clients that request `format=serialized`. Undefined if it equals `text`. */
@@ -36,6 +38,8 @@ export interface Incompatibility {
    * `the writer schema` and `the reader schema`, which `checkCompatibility` replaces with the old and the new schema.
    */
   readonly message: string
+  /** For a risk: true if it is usual in valid changes, so that it only warns. Any other risk fails `schemas check`. */
+  readonly isMild?: boolean
   /** For a union: the problems inside its changed branch, which explain more. */
   readonly causes?: readonly Incompatibility[]
 }
@@ -79,10 +83,10 @@ export interface SchemaFormat<Schema extends ParsedSchema = ParsedSchema> {
     policy?: CompatibilityPolicy,
   ): readonly Incompatibility[]
   /**
-   * Returns the harmful and the unchecked changes that `findIncompatibilities` accepts. They are only warnings: the
-   * registry must not refuse a schema that production registries accept.
+   * Returns the harmful and the unchecked changes that `findIncompatibilities` accepts. The registry ignores them,
+   * because it must not refuse a schema that production registries accept.
    */
   findRisks(previous: Schema, next: Schema): readonly Incompatibility[]
-  /** Returns a warning for each number that `older` reserves and `newer` uses. Only Protobuf reserves numbers. */
-  findReusedNumbers?(older: Schema, newer: Schema): readonly Incompatibility[]
+  /** Returns the numbers that `newer` adds to `latest`, although `older` reserves them or gives them another meaning. Only for Protobuf. */
+  findReusedNumbers?(older: Schema, latest: Schema, newer: Schema): readonly Incompatibility[]
 }

@@ -32,6 +32,7 @@ const validCheck = (
   sameAsVersion: number | null = null,
 ): Extract<DraftCheck, { type: 'valid' }> => ({
   type: 'valid',
+  objections: [],
   level: 'BACKWARD',
   verdict: { isAccepted: problems.length === 0, reasons: [] },
   sameAsVersion,

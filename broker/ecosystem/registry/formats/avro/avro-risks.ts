@@ -21,8 +21,8 @@ export function findAvroRisks(readerRoot: AvroType, writerRoot: AvroType): reado
   const visitedRecords = new Map<AvroType, Set<AvroType>>()
   const visit = (reader: AvroType, writer: AvroType, place: Place): void => {
     const { path, label } = place
-    const report = (text: string) =>
-      risks.push({ type: RISK, path: path || '/', message: `${label} ${text}.` })
+    const report = (text: string, isMild = false) =>
+      risks.push({ type: RISK, path: path || '/', message: `${label} ${text}.`, isMild })
     if (writer.kind === 'union') for (const branch of writer.branches) visit(reader, branch, place)
     else if (reader.kind === 'union') {
       const canRead = (branch: AvroType) => findReadProblems(branch, writer).length === 0
@@ -46,11 +46,12 @@ export function findAvroRisks(readerRoot: AvroType, writerRoot: AvroType): reado
       const lostFields = writer.fields.filter((field) => !keptFields.has(field))
       for (const [index, field] of reader.fields.entries()) {
         const writerField = findWriterField(writer, field)
-        const note = (text: string) =>
+        const note = (text: string, isMild = false) =>
           risks.push({
             type: RISK,
             path: `${path}/fields/${index}`,
             message: `The field ${field.name} ${text}.`,
+            isMild,
           })
         // Java applies aliases before it compares names, and other libraries after.
         const aliased = writer.fields.find(({ name }) => name !== field.name && field.aliases.includes(name))
@@ -67,6 +68,7 @@ export function findAvroRisks(readerRoot: AvroType, writerRoot: AvroType): reado
         if (firstBranch !== undefined && findDefaultProblem(firstBranch, field.defaultValue) !== null)
           note(
             `has a default that does not fit the first branch of its union, so many readers fail on records without the field. Put ${field.defaultValue === null ? 'null' : 'the type of the default'} first`,
+            true,
           )
         const replaced = writer.fields[index]
         if (
@@ -77,6 +79,8 @@ export function findAvroRisks(readerRoot: AvroType, writerRoot: AvroType): reado
         )
           note(
             `stands in place of ${replaced.name} of the writer schema, but gets its default and not that value. A renamed field needs an alias`,
+            // One field can also have been removed, and another one added.
+            lettersOf(replaced.name) !== lettersOf(field.name),
           )
       }
     } else if (reader.kind === 'enum' && writer.kind === 'enum') {
@@ -90,9 +94,12 @@ export function findAvroRisks(readerRoot: AvroType, writerRoot: AvroType): reado
       !changesMeaning(reader, writer)
     )
       report(`is written as ${writer.kind} and read as ${reader.kind}, which rounds large numbers`)
+    else if (writer.kind === 'bytes' && reader.kind === 'string' && !changesMeaning(reader, writer))
+      report('is written as bytes and read as string, which cannot hold every value')
     else if (changesMeaning(reader, writer) && findReadProblems(reader, writer).length === 0)
       report(
         `is written as ${meaningOf(writer) ?? writer.kind} and can be misread as ${meaningOf(reader) ?? reader.kind}`,
+        writer.kind === 'string' && logicalTypeOf(reader)?.name === 'uuid', // the text stays the same
       )
   }
   visit(readerRoot, writerRoot, { path: '', label: 'The value' })

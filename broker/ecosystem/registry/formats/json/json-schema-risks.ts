@@ -12,9 +12,9 @@ import { findUncheckedKeywords, type LocatedNode } from './unchecked-keywords.ts
 import { isOpen } from './unlisted-value-rules.ts'
 
 type NodePair = readonly [previous: SchemaNode, next: SchemaNode]
-type Finding = readonly [keyword: string, text: string]
+type Finding = readonly [keyword: string, text: string, isMild?: boolean]
 
-const TYPE_FINDING: Finding = ['type', 'differs, so data can have a type that readers reject']
+const TYPE_FINDING: Finding = ['type', 'differs, so data can have a type that readers reject', true]
 
 /** Returns the risks when `reader` validates data written with `writer`. */
 export function findJsonSchemaRisks(writer: LocatedNode, reader: LocatedNode): readonly Incompatibility[] {
@@ -29,7 +29,8 @@ export function findJsonSchemaRisks(writer: LocatedNode, reader: LocatedNode): r
     if (inspect(previous, next).length > 0) context.report('TYPE_NARROWED', next.pointer, '')
   })
   const risks = new Map<string, Incompatibility>()
-  const report = (path: string, message: string) => risks.set(message, { type: RISK, path, message })
+  const report = (path: string, message: string, isMild = false) =>
+    risks.set(message, { type: RISK, path, message, isMild })
   const visitedPairs = new Map<SchemaNode, Set<SchemaNode>>()
   const pendingPairs: NodePair[] = [[writer.node, reader.node]]
   // The loop also visits the pairs that it adds.
@@ -38,9 +39,9 @@ export function findJsonSchemaRisks(writer: LocatedNode, reader: LocatedNode): r
     const visitedNodes = visitedPairs.get(previous) ?? new Set()
     if (visitedNodes.has(next) || strictVerdicts.isCompatible(previous, next)) continue
     visitedPairs.set(previous, visitedNodes.add(next))
-    for (const [keyword, text] of inspect(previous, next)) {
+    for (const [keyword, text, isMild] of inspect(previous, next)) {
       const path = pointerTo(next.pointer, keyword)
-      report(path, `${path} ${text}.`)
+      report(path, `${path} ${text}.`, isMild)
     }
     const candidates: NodePair[] = []
     // One safe partner is enough: for each member of the reader's `allOf`, and otherwise for each member of the writer.
@@ -114,6 +115,7 @@ function* inspectObjects(
       yield [
         'required',
         `demands the property ${name}, which data can lack. Only some readers fill in its default`,
+        true,
       ]
     else if (schema === undefined || (schema.shape.kind === 'any' && !previous.properties.has(name)))
       yield ['required', `demands the property ${name}, which data can lack`]
@@ -165,7 +167,11 @@ function* inspectOneOf([previous, { shape }]: NodePair, verdicts: CompatibilityV
     const predecessor = [...unmatchedMembers].find(isEqual)
     if (predecessor !== undefined && unmatchedMembers.delete(predecessor)) continue
     if (!shape.members.some((other) => other !== member && canOverlap(member, other))) continue
-    yield ['oneOf', 'differs, and its members can overlap. Readers reject data that matches two of them']
+    yield [
+      'oneOf',
+      'differs, and its members can overlap. Readers reject data that matches two of them',
+      true,
+    ]
     return
   }
 }

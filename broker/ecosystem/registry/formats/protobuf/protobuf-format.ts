@@ -4,6 +4,7 @@ import { allMessages } from '../../../../serde/protobuf/message-indexes.ts'
 import { type ProtoFile, parseProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
 import { InvalidSchemaError } from '../../../../serde/schema-source.ts'
 import { type ParsedSchema, RISK, type SchemaFormat } from '../schema-format.ts'
+import { findCompilerErrors } from './compiler-errors.ts'
 import { descriptorToReducedText, descriptorToText } from './descriptor-to-text.ts'
 import { decodeDescriptor, isFileDescriptor, MAX_FIELD_NUMBER } from './file-descriptor.ts'
 import { findBreakingChanges } from './protobuf-compatibility.ts'
@@ -38,6 +39,9 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
       },
       ...(descriptor && { descriptor: { reducedText: descriptorToReducedText(descriptor) } }),
       file,
+      get compilerErrors() {
+        return findCompilerErrors(file, { text, references })
+      },
       get serialized() {
         return textToDescriptor(text, file)
       },
@@ -47,7 +51,8 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
     findBreakingChanges(previous.file, next.file).filter(({ type }) => type !== RISK),
   findRisks: (previous, next) =>
     findBreakingChanges(previous.file, next.file).filter(({ type }) => type === RISK),
-  findReusedNumbers: (older, newer) => findReusedNumbers(older.file.types, newer.file.types),
+  findReusedNumbers: (older, latest, newer) =>
+    findReusedNumbers({ older: older.file.types, latest: latest.file.types, newer: newer.file.types }),
 }
 
 /** Rejects field numbers that are out of range, because protobufjs does not check the range. */
