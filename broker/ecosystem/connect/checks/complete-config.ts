@@ -57,7 +57,7 @@ const UNWRAP = /^(ExtractNewRecordState|UnwrapFromEnvelope)$/
 const IGNORES_NULL_SETTING_ON_JAVA = /^(Flatten|EventRouter)/
 const CAPTURE = /(^|\.)(Postgres|MySql|MariaDb|SqlServer|Oracle|Db2)(Connector)?$/
 /** PREFIX.SCHEMA.TABLE */
-const CAPTURED_NAME = /\..+\./
+const CAPTURED_NAME = /^[^.]+\.[^.]+\./
 const TABLE_FILTER = /^(table|schema)\.((in|ex)clude\.list|(white|black)list)$/
 
 /**
