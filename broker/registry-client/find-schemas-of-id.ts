@@ -44,7 +44,8 @@ export async function findSchemasOfId(
   return [likeliest, ...rest]
 }
 
-function toDistinct(found: readonly SchemaOfId[]): SchemaOfId[] {
+/** Keeps the first entry of each schema. */
+export function toDistinct(found: readonly SchemaOfId[]): SchemaOfId[] {
   return found.filter(
     ({ schema }, index) => found.findIndex((each) => isDeepStrictEqual(each.schema, schema)) === index,
   )

@@ -10,13 +10,13 @@ import {
   type ServiceOptions,
   type ServiceRuntime,
 } from '../http/service-client.ts'
-import { findServiceError, nullIfNotFound, nullIfStatus, ServiceError } from '../http/service-error.ts'
+import { nullIfNotFound, nullIfStatus, ServiceError } from '../http/service-error.ts'
 import type { SchemaText } from '../serde/schema-codec.ts'
 import type { SchemaIdOrGuid } from '../serde/schema-frame.ts'
 import { isApicurioUrl, toApicurioUrl } from './apicurio-url.ts'
 import type { OpenFields } from './open-fields.ts'
 import { toProxyOutage } from './proxy-outage.ts'
-import { DEFAULT_CONTEXT, parseSubject, qualifyReferences } from './subject-name.ts'
+import { DEFAULT_CONTEXT, findUrlContext, parseSubject, qualifyReferences } from './subject-name.ts'
 import { SchemaReply, VersionReply, type WholeSchema } from './whole-schema.ts'
 
 const MAX_PACERS = 64
@@ -49,7 +49,8 @@ export interface RegistryEndpoint extends HttpEndpoint {
   readonly dataId?: string
 }
 
-interface IdLookup {
+/** The options of a request for an id. `subject` selects the context. */
+export interface IdLookup {
   readonly subject?: string | undefined
   readonly withDeleted?: boolean
   readonly signal?: AbortSignal | undefined
@@ -91,9 +92,11 @@ export function subjectPath(subject: string): string {
 export class RegistryClient extends ServiceClient {
   /** Apicurio's own API, which knows what its Confluent API leaves out. Null for any other registry. */
   readonly apicurio: ServiceClient | null
+  /** True if the URL selects a context, which then decides the meaning of every id. */
+  readonly hasUrlContext: boolean
   readonly #schemas = new BoundedCache<string, Promise<ResolvedSchema>>(MAX_CACHED_SCHEMAS)
   readonly #clock: Clock
-  #contexts: { readonly mayExist: Promise<boolean>; readonly askedAtMs: number } | null = null
+  #contexts: { readonly names: Promise<string[]>; readonly askedAtMs: number } | null = null
 
   constructor(
     runtime: ServiceRuntime,
@@ -116,6 +119,7 @@ export class RegistryClient extends ServiceClient {
           ),
     })
     this.#clock = runtime.clock
+    this.hasUrlContext = findUrlContext(endpoint.url) !== null
     const ownApi = { ...endpoint, url: toApicurioUrl(endpoint.url) }
     this.apicurio = isApicurioUrl(endpoint.url)
       ? new ServiceClient(runtime, ownApi, { ...options, name: 'Apicurio Registry', failsOver: true })
@@ -153,15 +157,23 @@ export class RegistryClient extends ServiceClient {
 
   /** False if the registry has only the default context, so that no subject changes the meaning of an id. Never rejects. */
   mayHaveContexts(): Promise<boolean> {
+    return this.listContexts().then(
+      (names) => names.length > 0,
+      () => true,
+    )
+  }
+
+  /** Returns the names of the contexts other than the default context. */
+  listContexts(): Promise<string[]> {
     const nowMs = this.#clock.monotonicMs()
     if (this.#contexts === null || nowMs - this.#contexts.askedAtMs > CONTEXTS_FRESH_MS) {
-      const mayExist = this.request(z.array(z.string()), { path: 'contexts', expectedStatuses: [501] }).then(
-        (names) => names.some((name) => /[^:.]/.test(name)),
-        (error: unknown) => ![404, 405, 501].includes(findServiceError(error)?.status ?? 0),
+      const request = this.request(z.array(z.string()), { path: 'contexts', expectedStatuses: [501] })
+      const names = nullIfStatus([404, 405, 501], request).then((all) =>
+        (all ?? []).filter((name) => /[^:.]/.test(name)).map((name) => name.replaceAll(':', '')),
       )
-      this.#contexts = { mayExist, askedAtMs: nowMs }
+      this.#contexts = { names, askedAtMs: nowMs }
     }
-    return this.#contexts.mayExist
+    return this.#contexts.names
   }
 
   async version(subject: string, version: number | 'latest'): Promise<SubjectSchema> {

@@ -45,6 +45,23 @@ export function listTopicSubjects(topic: string): readonly [string, string] {
   return [`${topic}-value`, `${topic}-key`]
 }
 
+/** Returns the topic in a name such as `orders-value`, `orders-shop.Order` or `:.staging:orders-value`, or null. */
+export function findTopicOfSubject(subject: string): string | null {
+  return /^(?::\.[^:]*:)?(.+)-[A-Za-z_][\w.]*$/s.exec(subject)?.[1] ?? null
+}
+
+/** True if `topic` contains `name` as whole words, as `east.orders` and `orders-dlq` contain `orders`. */
+export function containsTopicName(topic: string, name: string): boolean {
+  const toWords = (text: string) => `.${text.replace(/[-_]/g, '.')}.`
+  return toWords(topic).includes(toWords(name))
+}
+
+/** Returns the context that a registry URL selects, or null. */
+export function findUrlContext(url: string): string | null {
+  const name = /\/contexts\/([^/,]+)\/?(?:,|$)/.exec(url)?.[1]
+  return name === undefined ? null : `.${decodeURIComponent(name).replace(/^:?\.?|:$/g, '')}`
+}
+
 /** Removes an explicit default context from the name, so that each subject has one canonical name. */
 export function normalizeSubject(text: string): string {
   const { context, name } = parseSubject(text)

@@ -2,9 +2,10 @@
 
 import type { KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
+import { rankSubject } from '#broker/registry-client/find-schemas-in-topic'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
-import { listTopicSubjects, parseSubject } from '#broker/registry-client/subject-name'
+import { DEFAULT_CONTEXT, parseSubject } from '#broker/registry-client/subject-name'
 import { ThreadClient } from '../shared/cluster/client-cache.ts'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { readsValueFields } from '../shared/payloads/latest-schemas.ts'
@@ -114,7 +115,9 @@ export async function describeRegistries(
 /** Each context is a registry of its own, in which an id can mean another schema. */
 async function differInContext(registry: RegistryClient, topics: readonly string[], signal: AbortSignal) {
   if (new Set(topics).size < 2 || !(await registry.mayHaveContexts())) return false
-  const subjects = topics.flatMap(listTopicSubjects)
   const { names } = await listSubjects(registry, { withDeleted: true, signal })
-  return names.some((name) => !subjects.includes(name) && subjects.includes(parseSubject(name).name))
+  return names.some(
+    (name) =>
+      parseSubject(name).context !== DEFAULT_CONTEXT && topics.some((topic) => rankSubject(name, topic) > 0),
+  )
 }

@@ -126,6 +126,7 @@ async function search(
 ) {
   const registry = {
     schema: async (id: number) => SCHEMAS[id] ?? Promise.reject(new RangeError('no schema')),
+    mayHaveContexts: async () => false,
     listSubjectVersions: async (id: number) => [{ subject: id === 3 ? 'other-value' : 't-value' }],
   }
   const events: ScanEvent[] = []

@@ -5,7 +5,13 @@ import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { askVerdict } from '#broker/registry-client/ask-verdict'
 import { listSubjects } from '#broker/registry-client/list-subjects'
-import { parseSubject, qualifyReferences, qualifySubject } from '#broker/registry-client/subject-name'
+import {
+  DEFAULT_CONTEXT,
+  findUrlContext,
+  parseSubject,
+  qualifyReferences,
+  qualifySubject,
+} from '#broker/registry-client/subject-name'
 import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { ImplementsArea } from '#contract/define'
@@ -84,7 +90,7 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
       const reader = readerFor(address)
       return checkFiles(input.files, {
         latestVersions: await reader.loadLatestVersions(signal),
-        context: findUrlContext(address.schemaRegistry?.url ?? ''),
+        context: findUrlContext(address.schemaRegistry?.url ?? '') ?? DEFAULT_CONTEXT,
         checkDraft: (draft, pending) => checkDraft(reader, draft, { pending, signal }),
       })
     },
@@ -148,12 +154,6 @@ async function readVersions(
     references: toDraftReferences(subject, references),
     isDeleted: !activeVersionNumbers.includes(version.version),
   }))
-}
-
-/** A registry qualifies each subject with the context at the end of its URL. */
-function findUrlContext(url: string): string {
-  const name = /\/contexts\/([^/,]+)\/?(?:,|$)/.exec(url)?.[1] ?? ''
-  return `.${decodeURIComponent(name).replace(/^:?\.?|:$/g, '')}`
 }
 
 /** Gives each draft the version number that it will get. */

@@ -1,5 +1,6 @@
 /** Finds the topics that use a subject, for all three subject name strategies. */
 import { type KafkaClient, systemRuntime } from '#broker'
+import { findTopicOfSubject } from '#broker/registry-client/subject-name'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { MAX_SAMPLED_TOPICS } from '#contract/schemas'
 import { abortAfter } from '../shared/cluster/link.ts'
@@ -74,7 +75,7 @@ export async function createSubjectTopicLookup(
   subjects: readonly string[],
   signal: AbortSignal,
 ): Promise<(subject: string) => readonly string[]> {
-  const topicNames = [...new Set(subjects.flatMap((subject) => topicNameFromSubject(subject) ?? []))]
+  const topicNames = [...new Set(subjects.flatMap((subject) => findTopicOfSubject(subject) ?? []))]
   // If the cluster does not respond, the subjects are listed without their topics.
   const topics =
     topicNames.length === 0
@@ -84,16 +85,9 @@ export async function createSubjectTopicLookup(
           () => null,
         )
   return (subject) => {
-    const topic = topicNameFromSubject(subject)
+    const topic = findTopicOfSubject(subject)
     return topic !== null && topics?.get(topic)?.error === null ? [topic] : []
   }
-}
-
-/**
- * Extracts the topic name from a subject name such as `orders-value`, `orders-shop.Order` or `:.staging:orders-value`.
- */
-function topicNameFromSubject(subject: string): string | null {
-  return /^(?::\.[^:]*:)?(.+)-[A-Za-z_][\w.]*$/s.exec(subject)?.[1] ?? null
 }
 
 type SampledTopics = readonly {

@@ -5,6 +5,7 @@ import { fieldsOf } from '#broker/base/objects'
 import { LONG_BYTES } from '#broker/base/units'
 import { findServiceError, nullIfNotFound } from '#broker/http/service-error'
 import { CopyManifest, MAX_COPY_SCHEMAS } from '#broker/node/loupe-file/copy-manifest'
+import { listCandidates, rankSubject } from '#broker/registry-client/find-schemas-in-topic'
 import { withoutFields } from '#broker/registry-client/open-fields'
 import { type RegistryClient, subjectPath } from '#broker/registry-client/registry-client'
 import { qualifyReferences } from '#broker/registry-client/subject-name'
@@ -179,13 +180,20 @@ export class CopiedSchemas {
   async #addContextSubjects(signal: AbortSignal): Promise<void> {
     for (const part of PARTS)
       for (const [id, topics] of this.#topicsById[part])
-        for (const subject of [...topics].map((topic) => `${topic}-${part}`)) {
-          if (this.#versionsBySubject.get(subject)?.some((version) => version.id === id)) continue
-          const request = this.#registry?.listSubjectVersions(id, { subject, withDeleted: true, signal })
-          const names = (await this.#orNull('the subjects of a schema id', request))?.map(
-            (each) => each.subject,
+        for (const topic of topics) {
+          if (this.#versionsBySubject.get(`${topic}-${part}`)?.some((version) => version.id === id)) continue
+          if (typeof id !== 'number' || this.#registry === null) continue
+          const candidates = await this.#orNull(
+            'the subjects of a schema id',
+            listCandidates(this.#registry, id, signal),
           )
-          await this.#addSubjects(names?.filter((name) => name.endsWith(`:${subject}`)) ?? [], signal)
+          const names = candidates?.map(({ subject }) => subject) ?? []
+          const ownNames = names.filter((name) => rankSubject(name, topic) > 0)
+          // An id that is ambiguous in the source must be ambiguous in the copy too.
+          await this.#addSubjects(
+            (ownNames.length > 0 ? ownNames : names).slice(0, MAX_SUBJECTS_PER_ID),
+            signal,
+          )
         }
   }
 

@@ -12,6 +12,7 @@ import { describeError } from '#broker/base/logger'
 import { findServiceError, nullIfNotFound, ServiceError } from '#broker/http/service-error'
 import { fetchApicurioSchema } from '#broker/registry-client/apicurio-client'
 import { isApicurioUrl } from '#broker/registry-client/apicurio-url'
+import { AmbiguousIdError, findSchemasInTopic } from '#broker/registry-client/find-schemas-in-topic'
 import { findSchemasOfId, type SchemaOfId } from '#broker/registry-client/find-schemas-of-id'
 import type { RegistryClient, ResolvedSchema } from '#broker/registry-client/registry-client'
 import { subjectPath } from '#broker/registry-client/registry-client'
@@ -91,8 +92,8 @@ export type SchemaDecoder =
   /** Why payloads with this schema cannot be decoded. */
   | { readonly reason: string; readonly cause?: FailureCause; readonly temporaryError?: ServiceError }
 
-/** `missing`: the registry does not know the id. `outage`: a later request may succeed. */
-type FailureCause = 'missing' | 'outage' | 'invalid'
+/** `missing`: the registry does not know the id. `outage`: a later request may succeed. `ambiguous`: its context is unknown. */
+type FailureCause = 'missing' | 'ambiguous' | 'outage' | 'invalid'
 
 /** The subjects that use a schema. */
 export interface SchemaSubjects {
@@ -142,6 +143,7 @@ export class SchemaDecoders {
   readonly #clock: MonotonicClock
   readonly #patienceMs: number | null
   #cache = new RegistryCache()
+  #topic: string | undefined
   #topicSubjects: readonly string[] = []
 
   constructor(registry: RegistryClient | null, clock: MonotonicClock, patienceMs: number | null = null) {
@@ -168,6 +170,7 @@ export class SchemaDecoders {
     decoders.#glue = this.#glue
     decoders.#apicurio = this.#apicurio
     decoders.#cache = this.#cache
+    decoders.#topic = topic
     decoders.#topicSubjects = topic === undefined ? [] : listTopicSubjects(topic)
     return decoders
   }
@@ -207,8 +210,13 @@ export class SchemaDecoders {
   }
 
   async #fetchAll(key: SchemaIdOrGuid): ReturnType<typeof findSchemasOfId> {
-    if (!isVendorKey(key)) return findSchemasOfId(this.registry, key, this.#topicSubjects)
-    return [{ subject: undefined, schema: await this.#fetchFromVendor(key) }]
+    if (isVendorKey(key)) return [{ subject: undefined, schema: await this.#fetchFromVendor(key) }]
+    if (this.#topic === undefined) return findSchemasOfId(this.registry, key, [])
+    return findSchemasInTopic(this.registry, key, this.#topic).catch((error: unknown) => {
+      throw error instanceof AmbiguousIdError
+        ? new AppError('unsupported', error.message, { cause: error })
+        : error
+    })
   }
 
   async #fetchFromVendor(key: string): Promise<ResolvedSchema> {
@@ -229,7 +237,9 @@ export class SchemaDecoders {
     const failure = this.#cache.failures.get(this.#nameOf(key))
     if (failure !== undefined) return failure
     if (this.#cache.outage !== null && this.#cache.outage.expiresAtMs > nowMs) return this.#cache.outage
-    if (this.#cache.failures.size < MAX_FAILURES) return undefined
+    // The ambiguous ids of one topic must not keep other topics from loading theirs.
+    const failures = [...this.#cache.failures.values()].filter(({ cause }) => cause !== 'ambiguous')
+    if (failures.length < MAX_FAILURES) return undefined
     return {
       reason: `Schema ${key} was not requested, because ${MAX_FAILURES} other schema lookups have just failed.`,
       cause: 'outage',
@@ -399,9 +409,11 @@ export class SchemaDecoders {
     }
     const expiresAtMs = nowMs + FAILURE_CACHE_TTL_MS
     const failure: Failure =
-      code === 'not-found' || failedCall?.status === 404
-        ? { reason: `The schema registry has no schema with the id ${key}.`, cause: 'missing', expiresAtMs }
-        : { reason: `Schema ${key} cannot be used: ${describeError(error)}`, cause: 'invalid', expiresAtMs }
+      error instanceof AppError && error.cause instanceof AmbiguousIdError
+        ? { reason: error.message, cause: 'ambiguous', expiresAtMs }
+        : code === 'not-found' || failedCall?.status === 404
+          ? { reason: `The schema registry has no schema with the id ${key}.`, cause: 'missing', expiresAtMs }
+          : { reason: `Schema ${key} cannot be used: ${describeError(error)}`, cause: 'invalid', expiresAtMs }
     this.#cache.failures.set(this.#nameOf(key), failure)
     return failure
   }

@@ -6,6 +6,7 @@
 
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { LONG_BYTES } from '#broker/base/units'
+import { containsTopicName } from '#broker/registry-client/subject-name'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { isJson } from '#broker/serde/text-decoder'
 import { isVendorKey } from '#broker/serde/vendor-frame'
@@ -116,6 +117,7 @@ export class SchemaMatcher {
     if (decoder === undefined)
       return isDoubtful && this.#doubtfulMisses.size >= this.#maxDoubtfulMisses ? null : undefined
     if ('reason' in decoder) {
+      if (mayBeLong && decoder.cause === 'ambiguous') return null
       if (!isDoubtful || decoder.cause !== 'missing') return { payload, decoder, isCertain: true }
       if (this.#doubtfulMisses.size < MAX_DOUBTFUL_MISSES) this.#doubtfulMisses.add(key)
       return null
@@ -150,6 +152,5 @@ export class SchemaMatcher {
 function isSubjectOf(subject: string, topic: string, part: PayloadPart): boolean {
   const [, subjectTopic, subjectPart] = /^(.*)-(key|value)$/.exec(subject) ?? []
   if (subjectTopic === undefined) return subject === topic
-  const toWords = (name: string) => `.${name.replace(/[-_]/g, '.')}.`
-  return subjectPart === part && toWords(topic).includes(toWords(subjectTopic))
+  return subjectPart === part && containsTopicName(topic, subjectTopic)
 }
