@@ -484,6 +484,30 @@ describe('schemas that import each other', () => {
     ).toEqual(['null 1', 'set-trips-value 0', 'set-trips-value 0'])
   })
 
+  it.each([
+    ['JSON', '{ "type": "string", "maxLength": 152 }', '{"type":"string","maxLength":153}'],
+    ['AVRO', '{ "type": "map", "values": { "type": "float" } }', '{"type":"map","values":"double"}'],
+    ['PROTOBUF', proto('// no types'), proto('message Later {}')],
+  ] as const)(
+    'matches a nameless %s file to each subject that has its content',
+    async (type, text, later) => {
+      const [first, second] = [`set-${type}-a`, `set-${type}-b`]
+      for (const [subject, schema] of [
+        [first, text],
+        [first, later],
+        [second, text],
+      ])
+        await callRegistry('POST', `subjects/${subject}/versions`, { schemaType: type, schema })
+      const results = await schemasService.checkFiles(
+        { connectionId, files: [{ path: '/repo/nameless', type, text }] },
+        context(),
+      )
+      expect(new Set(results.map(({ subject }) => subject))).toEqual(new Set([first, second]))
+      expect(results).toMatchObject([{ check: { sameAsVersion: 1 } }, { check: { sameAsVersion: 1 } }])
+      expect(results.find(({ subject }) => subject === second)).toMatchObject({ check: { objections: [] } })
+    },
+  )
+
   it('finds the topics of a subject that others import', async () => {
     await registerProto('set-cents', proto('message Cents { int64 units = 1; }'))
     const importing = (name: string, subject: string) => ({ references: [{ name, subject, version: 1 }] })

@@ -4,7 +4,7 @@ import { parseSubject, qualifySubject } from '#broker/registry-client/subject-na
 import { isBuiltInImport } from '#broker/serde/protobuf/parse-protobuf'
 import type { DraftCheck, SchemaFile, SchemaReference, SchemaText } from '#contract/schemas'
 import { type PendingSchemas, toDraftReferences, toVersionKey } from './parse-schema.ts'
-import { isPathOf, outlineSchema, type SchemaOutline } from './schema-outline.ts'
+import { isPathOf, outlineSchema, type SchemaOutline, toContentKey } from './schema-outline.ts'
 
 /** Stands for the version that a changed file will get. No registry reaches this number. */
 const PENDING_VERSION = 2_147_483_647
@@ -24,6 +24,8 @@ interface LatestVersion extends Pick<SchemaText, 'type' | 'text'> {
 
 interface Registry {
   readonly latestVersions: readonly LatestVersion[]
+  /** Called only if the names of a file match no subject. */
+  readonly listAllVersions: () => Promise<readonly LatestVersion[]>
   /** The context of a subject that names none. */
   readonly context: string
   readonly checkDraft: (
@@ -45,6 +47,7 @@ interface Outcome {
 
 export async function checkFiles(files: readonly SchemaFile[], registry: Registry) {
   const checker = new FileChecker(files, registry)
+  await checker.matchByContent()
   const results: { path: string; subject: string | null; check: DraftCheck }[] = []
   for (const file of checker.files)
     for (const subject of file.subjects.length === 0 ? [null] : file.subjects)
@@ -60,7 +63,7 @@ export async function checkFiles(files: readonly SchemaFile[], registry: Registr
 }
 
 class FileChecker {
-  readonly files: readonly OutlinedFile[]
+  files: readonly OutlinedFile[]
   readonly importedPaths = new Set<string>()
   readonly #registry: Registry
   readonly #latestVersions: readonly (LatestVersion & SchemaOutline)[]
@@ -84,6 +87,18 @@ class FileChecker {
             : [qualifySubject(file.subject, registry.context)],
       }
     })
+  }
+
+  /** Gives each file without a subject the subjects in which a version has its content. */
+  async matchByContent(): Promise<void> {
+    if (this.files.every(({ subjects }) => subjects.length > 0)) return
+    const { latestVersions, listAllVersions, context } = this.#registry
+    const versionsByContent = Map.groupBy([...latestVersions, ...(await listAllVersions())], toContentKey)
+    this.files = this.files.map((file) =>
+      file.subjects.length > 0
+        ? file
+        : { ...file, subjects: toSubjects(versionsByContent.get(toContentKey(file)) ?? [], context) },
+    )
   }
 
   async check(
@@ -153,7 +168,7 @@ class FileChecker {
       ),
       ...candidates.filter(({ subject }) => [stem, `${stem}-value`].includes(nameOf(subject))),
     ]
-    return [...new Set(preferContext(matches, this.#registry.context).map(({ subject }) => subject))]
+    return toSubjects(matches, this.#registry.context)
   }
 
   /** Of several files with the imported path, the one nearest to the importing file is meant. */
@@ -183,6 +198,10 @@ class FileChecker {
     )
     return latest && { name, subject: latest.subject, version: latest.version }
   }
+}
+
+function toSubjects(matches: readonly LatestVersion[], context: string): string[] {
+  return [...new Set(preferContext(matches, context).map(({ subject }) => subject))]
 }
 
 /** Another context can have a copy that has evolved by itself. It counts only if `context` has none. */

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { walkAvroNames } from '#broker/ecosystem/registry/index'
 import { namespaceOf, toFullName } from '#broker/serde/avro/parse-avro'
-import { blankComments } from '#broker/serde/json-text/exact-json'
+import { blankComments, sortedJson, toJsonValue } from '#broker/serde/json-text/exact-json'
 import { getJsonProperty } from '#broker/serde/json-text/json-node'
 import type { SchemaText } from '#contract/schemas'
 import { tryParseJsonText } from './locate-problem.ts'
@@ -50,6 +50,15 @@ export function outlineSchema({ type, text }: Pick<SchemaText, 'type' | 'text'>)
       (name) => !definedNames.has(name) && !AVRO_PRIMITIVE.test(name),
     ),
   }
+}
+
+/** Equal for texts that differ only in layout, comments or the order of JSON properties, which a registry does not keep. */
+export function toContentKey({ type, text }: Pick<SchemaText, 'type' | 'text'>): string {
+  if (type === 'PROTOBUF') return `${type} ${blankComments(text).replaceAll(/\s/g, '')}`
+  const root = tryParseJsonText(text)?.root
+  const content = root === undefined ? text : sortedJson(toJsonValue(root, Number))
+  // A registry stores the Avro schema `{"type":"string"}` as `"string"`.
+  return `${type} ${type === 'AVRO' ? content.replaceAll(/\{"type":("\w+")\}/g, '$1') : content}`
 }
 
 /** True if an import of `name` in the file `importerPath` can mean the file `filePath`. */

@@ -4,6 +4,7 @@ import { distance as editDistance } from 'fastest-levenshtein'
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { askVerdict } from '#broker/registry-client/ask-verdict'
+import { listSchemas } from '#broker/registry-client/list-schemas'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import {
   DEFAULT_CONTEXT,
@@ -90,6 +91,8 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
       const reader = readerFor(address)
       return checkFiles(input.files, {
         latestVersions: await reader.loadLatestVersions(signal),
+        listAllVersions: async () =>
+          [...(await listSchemas(reader.client, { prefix: ':*:', signal })).values()].flat(),
         context: findUrlContext(address.schemaRegistry?.url ?? '') ?? DEFAULT_CONTEXT,
         checkDraft: (draft, pending) => checkDraft(reader, draft, { pending, signal }),
       })
