@@ -194,6 +194,8 @@ export const DraftCheck = z.discriminatedUnion('type', [
         version: z.number().int().nullable(),
         position: TextPosition.nullable(),
         message: z.string(),
+        /** What to change in the draft. */
+        remedy: z.string().optional(),
         isAboutSubject: z.boolean().optional(),
       }),
     ),

@@ -261,8 +261,6 @@ export async function checkSchema(
   return describeCheck(target.subject, check, { listsEveryField })
 }
 
-const HARM_FIX = 'Keep the field and add a new one, or set the level NONE to accept the change'
-
 /** Returns the verdict at the subject's compatibility level, with its reasons. */
 export function describeCheck(
   subject: string,
@@ -300,15 +298,11 @@ export function describeCheck(
         fix: fix?.label ?? null,
       })),
       ...reasons.map((problem) => ({ version: null, line: null, problem, fix: null })),
-      ...objections.map(({ version, position, message, isAboutSubject }) => ({
+      ...objections.map(({ version, position, message, remedy = null, isAboutSubject }) => ({
         version,
         line: position?.line ?? null,
         problem: message,
-        fix: isAboutSubject
-          ? 'Name the subject as SUBJECT=FILE, even if it is new'
-          : version === null
-            ? null
-            : HARM_FIX,
+        fix: isAboutSubject ? 'Name the subject as SUBJECT=FILE, even if it is new' : remedy,
       })),
     ],
     changes: listsEveryField

@@ -2,14 +2,35 @@ import { expect, it } from 'vitest'
 import { schemaFormats } from '#broker/ecosystem/registry/index'
 import { checkCompatibilityLevels } from './check-draft.ts'
 
-function check(type: 'AVRO' | 'JSON' | 'PROTOBUF', previous: unknown, next: unknown) {
+function compare(type: 'AVRO' | 'JSON' | 'PROTOBUF', previous: unknown, next: unknown) {
   const resolve = (schema: unknown) => {
     const text = type === 'PROTOBUF' ? String(schema) : JSON.stringify(schema)
     return { type, text, references: [], parsed: schemaFormats[type].parse(text, []) }
   }
-  const { levels } = checkCompatibilityLevels(resolve(next), [{ ...resolve(previous), version: 1 }])
+  return checkCompatibilityLevels(resolve(next), [{ ...resolve(previous), version: 1 }])
+}
+
+function check(...change: Parameters<typeof compare>) {
+  const { levels } = compare(...change)
   return (name: string) => levels.find(({ level }) => level === name)?.problems
 }
+
+it('suggests the alias for a renamed Avro field', () => {
+  const user = (name: string) => ({ type: 'record', name: 'U', fields: [{ name, type: 'int', default: 0 }] })
+  expect(compare('AVRO', user('user_id'), user('userId')).harms).toMatchObject([
+    { remedy: 'Add "user_id" to the aliases of userId' },
+  ])
+})
+
+it('names a leftover keyword of another JSON type, and not that type', () => {
+  const [previous, next] = ['string', 'integer'].map((type) => ({ type, minLength: 1 }))
+  expect(check('JSON', previous, next)('BACKWARD')).toMatchObject([
+    {
+      message:
+        'The type is string in the old schema and integer with the keyword minLength in the new schema.',
+    },
+  ])
+})
 
 it('names the field inside an optional Avro record, with its fix', () => {
   const order = (...names: string[]) => {

@@ -19,6 +19,10 @@ import { locateProblem, type ParsedJsonText, tryParseJsonText } from './locate-p
 import type { ResolvedSchema } from './parse-schema.ts'
 import { suggestAvroFix } from './suggest-fix.ts'
 
+const USUAL_REMEDY = 'Keep the field and add a new one, or set the level NONE to accept the change'
+
+type Harm = Pick<CompatibilityProblem, 'version' | 'position' | 'message'> & { readonly remedy: string }
+
 /** A registered version with its parsed schema. */
 export interface CheckedVersion extends ResolvedSchema {
   readonly version: number
@@ -31,7 +35,7 @@ export interface CheckedVersion extends ResolvedSchema {
 export function checkCompatibilityLevels(
   draft: ResolvedSchema,
   versions: readonly CheckedVersion[],
-): { readonly levels: CompatibilityLevelCheck[]; readonly harms: CompatibilityProblem[] } {
+): { readonly levels: CompatibilityLevelCheck[]; readonly harms: Harm[] } {
   const compare = memoizeComparisons(compareSchemas)
   const findRisks = memoizeComparisons((previous, next) =>
     previous.type === next.type ? schemaFormats[next.type].findRisks(previous.parsed, next.parsed) : [],
@@ -54,7 +58,13 @@ export function checkCompatibilityLevels(
       warnings: warnings.slice(0, MAX_PROBLEMS_PER_LEVEL).map(describeProblem),
     }
   })
-  return { levels, harms: harms.slice(0, MAX_PROBLEMS_PER_LEVEL).map(describeProblem) }
+  return {
+    levels,
+    harms: harms.slice(0, MAX_PROBLEMS_PER_LEVEL).map((harm) => {
+      const { version, position, message } = describeProblem(harm)
+      return { version, position, message, remedy: harm.remedy ?? USUAL_REMEDY }
+    }),
+  }
 }
 
 /** Stored records can have any version, so all versions count at every level. A harm that the latest version already does is no change. */

@@ -238,9 +238,7 @@ async function checkDraft(
     levels,
     objections: [
       // NONE is how the owner of a subject allows any change.
-      ...(level === 'NONE'
-        ? []
-        : harms.map(({ version, position, message }) => ({ version, position, message }))),
+      ...(level === 'NONE' ? [] : harms),
       ...newFlaws.map((message) => ({ version: null, position: null, message })),
       ...(novelty?.isMistyped
         ? [{ version: null, position: null, message: novelty.caveat.message, isAboutSubject: true }]

@@ -40,6 +40,8 @@ export interface Incompatibility {
   readonly message: string
   /** For a risk: true if it is usual in valid changes, so that it only warns. Any other risk fails `schemas check`. */
   readonly isMild?: boolean
+  /** For a risk: the change to the reader schema that removes it, as an imperative without a full stop. */
+  readonly remedy?: string
   /** For a union: the problems inside its changed branch, which explain more. */
   readonly causes?: readonly Incompatibility[]
 }

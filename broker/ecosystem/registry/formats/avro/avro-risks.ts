@@ -46,12 +46,13 @@ export function findAvroRisks(readerRoot: AvroType, writerRoot: AvroType): reado
       const lostFields = writer.fields.filter((field) => !keptFields.has(field))
       for (const [index, field] of reader.fields.entries()) {
         const writerField = findWriterField(writer, field)
-        const note = (text: string, isMild = false) =>
+        const note = (text: string, isMild = false, remedy?: string) =>
           risks.push({
             type: RISK,
             path: `${path}/fields/${index}`,
             message: `The field ${field.name} ${text}.`,
             isMild,
+            ...(remedy && { remedy }),
           })
         // Java applies aliases before it compares names, and other libraries after.
         const aliased = writer.fields.find(({ name }) => name !== field.name && field.aliases.includes(name))
@@ -81,6 +82,7 @@ export function findAvroRisks(readerRoot: AvroType, writerRoot: AvroType): reado
             `stands in place of ${replaced.name} of the writer schema, but gets its default and not that value. A renamed field needs an alias`,
             // One field can also have been removed, and another one added.
             lettersOf(replaced.name) !== lettersOf(field.name),
+            `Add "${replaced.name}" to the aliases of ${field.name}`,
           )
       }
     } else if (reader.kind === 'enum' && writer.kind === 'enum') {

@@ -121,6 +121,8 @@ function isConnectBytes({ keywords }: SchemaNode): boolean {
   return keywords['connect.type'] === 'bytes'
 }
 
+const IMPLIED_KINDS: ReadonlySet<string> = new Set(['string', 'number', 'object', 'array'])
+
 /**
  * Returns the name of the schema's type, for use in messages. If the keywords of the schema belong to several types,
  * joins their names.
@@ -129,5 +131,10 @@ function describeSchemaType({ shape, keywords }: SchemaNode): string {
   if (shape.kind === 'number' && shape.isInteger) return 'integer'
   if (shape.kind !== 'combined') return shape.kind
   if (shape.criterion in keywords) return shape.criterion
-  return shape.members.map(describeSchemaType).join(shape.criterion === 'allOf' ? ' with ' : ' or ')
+  // Beside `type`, a keyword such as `minLength` forms a member of another type, which the schema does not declare.
+  const describeMember = (member: SchemaNode) =>
+    'type' in keywords && !('type' in member.keywords) && IMPLIED_KINDS.has(member.shape.kind)
+      ? `the keyword ${Object.keys(member.keywords).join(' and ')}`
+      : describeSchemaType(member)
+  return shape.members.map(describeMember).join(shape.criterion === 'allOf' ? ' with ' : ' or ')
 }
