@@ -35,6 +35,7 @@ async function runScan(overrides: Partial<ScanInput>) {
   const schemas = {
     find: (id: number) => (id === 1 ? { schema, codec } : UNAVAILABLE),
     findSubjects: () => ({ names: [] }),
+    forTopic: (): unknown => schemas,
     load: async () => ({ schema, codec }),
     readVersions: async () => ({ latestId: null }),
   } as unknown as NonNullable<ScanOptions['schemas']>
