@@ -22,6 +22,9 @@ function createCommonConfigs(brokerCount: number): Record<string, string> {
     'group.consumer.assignment.interval.ms': '0',
     'group.share.assignment.interval.ms': '0',
     'group.streams.assignment.interval.ms': '0',
+    // The generated records are decades old, so each periodic check would expire their producers.
+    'log.retention.check.interval.ms': '86400000',
+    'producer.id.expiration.check.interval.ms': '86400000',
   }
 }
 
