@@ -29,6 +29,7 @@ import {
   findUnwritablePartitions,
 } from './cluster-checks.ts'
 import { findGroupProblems } from './group-checks.ts'
+import { findSilentGroups } from './silent-groups.ts'
 import type { ZooKeeperOutages } from './zookeeper-outages.ts'
 
 export interface HealthSources extends ServiceSources {
@@ -82,7 +83,7 @@ export const HEALTH_CHECKS: Readonly<
   }),
   'In-sync replicas': askCluster(findUnwritablePartitions),
   Reassignments: askCluster(findReassignments),
-  'Streams and share groups': askCluster(findGroupProblems),
+  'Streams and share groups': checkGroups,
   Connectors: checkConnectors,
   Queries: checkQueries,
   'Dead letters': checkDeadLetters,
@@ -112,6 +113,13 @@ function askCluster(find: typeof findUnchecked) {
     )
     return isStopped ? { items: [] } : find(access.client(connectionId), signal)
   }
+}
+
+/** The list of the groups shows which coordinators are silent. */
+async function checkGroups(call: CheckCall): Promise<CheckResult> {
+  const result = await askCluster(findGroupProblems)(call)
+  const client = call.access.peek(call.connectionId)
+  return { ...result, items: [...result.items, ...(client ? await findSilentGroups(client, call) : [])] }
 }
 
 /** The app knows the controllers of its own clusters without a request. */

@@ -18,8 +18,9 @@ const STATE_LABELS: Readonly<Record<ReplicaState, string>> = {
 }
 
 /** Shows a broker id in the colour that is assigned to that broker. The style shows the state of the replica. */
-export function BrokerChip({ id, state = 'inSync', isLeader }: BrokerChipProps) {
-  const description = `Broker ${id}${isLeader === true ? ', leader' : ''}, ${STATE_LABELS[state]}`
+export function BrokerChip({ id, state: knownState, isLeader }: BrokerChipProps) {
+  const state = knownState ?? 'inSync'
+  const description = `Broker ${id}${isLeader === true ? ', leader' : ''}${knownState ? `, ${STATE_LABELS[state]}` : ''}`
   return (
     <span
       className={cx('broker-chip', `broker-chip--${state}`, isLeader === true && 'broker-chip--leader')}

@@ -5,6 +5,7 @@ import { scaleTimeout } from '#broker/testing/time-limits'
 import { SickCluster } from '../../../testing/sick/sick-cluster.ts'
 import { FAULTS } from '../../../testing/sick/sick-faults.ts'
 import { GROUP_IDS, TOPIC } from '../../../testing/sick/sick-topic.ts'
+import { findSilentGroups } from '../../health/silent-groups.ts'
 import { readLoggedGroups } from './logged-groups.ts'
 
 const toText = (rows: readonly { partition: number; offset: unknown }[] = []) =>
@@ -21,7 +22,7 @@ it.each(listSeeds(3))(
     const sick = new SickCluster(world, 3)
     const { admin } = sick.topic.operator
     const rounds: { found: string[]; truth: string[] }[] = []
-    let isDone = false
+    let [isDone, healthReason, expectedLag] = [false, '', '']
     director.spawn(async () => {
       await sick.start()
       director.every(4, () => {})
@@ -68,10 +69,24 @@ it.each(listSeeds(3))(
           truth: truth.map(({ partitions }) => toText(partitions)),
         })
       }
+      const truth = await sick.topic.readTruth()
+      const [groupId = ''] = GROUP_IDS
+      await admin.alterGroupOffsets(
+        groupId,
+        sick.topic.partitions.map((partition) => ({ topic: TOPIC, partition, offset: 0 })),
+      )
+      await director.sleep(3_000)
+      const [worst] = await findSilentGroups(view, { clock: process, signal: new AbortController().signal })
+      healthReason = worst?.reason ?? ''
+      const partitions = (await view.metadata({})).topics.get(TOPIC)?.partitions ?? []
+      const readable = partitions.filter(({ replicas }) => replicas.some((id) => id !== silentId))
+      const lag = readable.reduce((sum, { partition }) => sum + (truth.endOffsets[partition] ?? 0), 0)
+      expectedLag = `${readable.length < partitions.length ? 'at least ' : ''}${lag}`
       laptop.close()
       isDone = true
     })
     await world.scheduler.runUntil(() => isDone, 1)
+    expect(healthReason).toContain(`Its lag is ${expectedLag}.`)
     expect(rounds.flatMap(({ truth }) => truth).join('')).toContain('@')
     expect(rounds.map(({ found }) => found)).toEqual(rounds.map(({ truth }) => truth))
   },

@@ -111,6 +111,11 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
           Kafka therefore does not know which topics the group reads. To start the group after a bad record,
           choose Reset offsets.
         </EmptyState>
+      ) : detail.areMembersUnknown && stuck.length === 0 ? (
+        <EmptyState title="The group’s coordinator does not answer">
+          Loupe cannot tell whether the group is stuck. Its consumers cannot commit or rebalance unless they
+          reach that broker, so look at Brokers first. {describeLagParts(detail.partitions)}
+        </EmptyState>
       ) : stuck.length === 0 ? (
         <EmptyState
           title={

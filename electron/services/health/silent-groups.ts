@@ -1,0 +1,36 @@
+/** The groups of a coordinator that does not answer have no samples and no verdict, so health reports their lag itself. */
+import type { Clock } from '#broker/base/clock'
+import { formatFigure, numberOf, withDoubt } from '#contract/figure'
+import type { AttentionItem } from '#contract/health'
+import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { explainLoggedLag, readLoggedGroups } from '../shared/offsets/logged-groups.ts'
+import { readLags } from '../shared/offsets/read-lags.ts'
+
+const MAX_LISTED_GROUPS = 3
+
+/** Returns the groups that are furthest behind. It sends no request while all brokers answer. */
+export async function findSilentGroups(
+  client: ClusterView,
+  { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
+): Promise<Omit<AttentionItem, 'since'>[]> {
+  const { groups } = await readLoggedGroups(client, { clock, signal })
+  if (groups.size === 0) return []
+  const entries = await readLags(client, [...groups.values()], { nowMs: () => clock.nowMs(), signal })
+  const behind = entries
+    .filter(({ lag }) => (numberOf(lag) ?? 0) > 0)
+    .toSorted((left, right) => (numberOf(right.lag) ?? 0) - (numberOf(left.lag) ?? 0))
+  return behind.slice(0, MAX_LISTED_GROUPS).map((entry, index) => {
+    const { groupId, coordinatorId } = entry.group
+    const lag = formatFigure(withDoubt(entry.lag, 'atLeast', explainLoggedLag(entry)))
+    const otherCount = behind.length - MAX_LISTED_GROUPS
+    const others =
+      index === MAX_LISTED_GROUPS - 1 && otherCount > 0 ? ` Further such groups with lag: ${otherCount}.` : ''
+    return {
+      id: `silent-${groupId}`,
+      tone: 'notice',
+      title: `${groupId} is behind`,
+      reason: `Its lag is ${lag}. Its members are unknown, because its coordinator, broker ${coordinatorId}, does not answer.${others}`,
+      destination: { page: 'group', groupId },
+    }
+  })
+}
