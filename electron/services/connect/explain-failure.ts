@@ -4,7 +4,7 @@ import { keepFirstLineOfQuotes } from '#broker/base/quoted-text'
 import type { ConfigFix, ConnectorConfig, ConnectorFailure } from '#contract/connect'
 import { asSentence } from '../shared/runtime/sentence.ts'
 
-const MAX_CAUSE_CHARACTERS = 400
+const MAX_CAUSE_CHARACTERS = 800
 
 /** The fixes are candidates for `findRepairs`. */
 type Explanation = Pick<ConnectorFailure, 'cause' | 'advice'> & { readonly fixes: readonly ConfigFix[] }

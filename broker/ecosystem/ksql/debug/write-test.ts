@@ -20,7 +20,7 @@ const MAX_ASSERTIONS = 10_000
 const ITEMS_PER_SLICE = 50
 
 /** The settings that can change a result. */
-const RESULT_SETTINGS = /^(ksql\.|loupe\.(skip|count|round|changed)\.)/
+const RESULT_SETTINGS = /^(ksql\.|loupe\.(skip|count|round|changed|exact)\.)/
 
 /** What to write. */
 export interface TestRequest extends TestScope {

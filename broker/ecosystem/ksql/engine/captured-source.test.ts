@@ -83,6 +83,7 @@ it.each(CAPTURES.map((options, seed) => ({ seed, ...options })))(
       LABELS: "SELECT id, k || '!' AS label FROM t",
       SWAPPED: 'SELECT u.k, COUNT(*) AS n FROM u JOIN t ON t.b = u.id GROUP BY 1',
       STAR: 'SELECT t.id, u.k, v.a FROM t JOIN u ON t.b = u.id LEFT JOIN v ON u.b = v.id',
+      FILTERED_JOIN: 'SELECT t.id, u.k FROM t JOIN u ON u.k = t.k AND t.b = u.id AND u.a > 0',
       COUNTS: 'SELECT n, COUNT(*) AS groups FROM sums GROUP BY n',
     }
     const random = new SeededRandom(seed)
@@ -159,6 +160,61 @@ it('computes a standard deviation, and cuts no list', async () => {
   await tables.run(`CREATE TABLE r AS ${query}`, { 'ksql.functions.collect_list.limit': '2' })
   const message = await failureOf(tables.rowsOf('R'))
   expect(await followAdvice(tables, message, query)).toEqual([['a', 10, [10, 20, 30]]])
+})
+
+it('joins on a key of several columns', async () => {
+  const { tables, sell } = await captureSales()
+  const write = await tables.capture('price', { shop: { type: 'string' }, cents: id, label: text }, 2)
+  await write('r', ['a', 10, 'cheap'])
+  await write('r', ['b', 20, 'other'])
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  await tables.run("CREATE TABLE p WITH (KAFKA_TOPIC = 'price')")
+  await tables.run(
+    'CREATE TABLE r AS SELECT id, label FROM sales s LEFT JOIN p ON p.cents = s.cents AND s.shop = p.shop',
+  )
+  await sell('u', [3, null, 10, 0])
+  await write('c', ['a', 20, 'dear'])
+  expect(sorted(await tables.rowsOf('R'))).toEqual(
+    sorted([
+      [1, 'cheap'],
+      [2, 'dear'],
+      [3, null],
+    ]),
+  )
+})
+
+it.each([
+  [{}, [[4, 2, 3, 2]]],
+  [
+    { connector: 'mariadb' } as const,
+    [
+      [4, 25_000_000_000_000_000n, 3, 2],
+      [5, null, 1, 0],
+    ],
+  ],
+])('divides, casts and compares as its database does: %o', async (options, expected) => {
+  const { tables, sell } = await captureSales(options)
+  await sell('c', [4, 'cafe', 2, 0])
+  await sell('c', [5, 'Café', 0, 0])
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  const items = 'after->id, 5 / cents AS q, CAST(cents + 0.5 AS INT) AS d, CAST(cents + 0.5E0 AS INT) AS f'
+  await tables.run(`CREATE TABLE r AS SELECT ${items} FROM sales WHERE shop = 'cafe' AND shop LIKE 'c%'`)
+  expect(await tables.rowsOf('R')).toEqual(expected)
+})
+
+it('stops at groups that MySQL would merge', async () => {
+  const { tables, sell } = await captureSales({ connector: 'mariadb' })
+  await sell('c', [4, 'A', 2, 0])
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  const query = (key: string) => `SELECT ${key} AS k, COUNT(*) AS n FROM sales GROUP BY k`
+  await tables.run(`CREATE TABLE r AS ${query('shop')}`)
+  const message = await failureOf(tables.rowsOf('R'))
+  expect(await followAdvice(tables, message, query('shop'))).toEqual([
+    ['a', 3],
+    ['A', 1],
+  ])
+  await tables.run(`CREATE TABLE merged AS ${query('LCASE(shop)')}`)
+  expect(await tables.rowsOf('MERGED')).toEqual([['a', 4]])
 })
 
 /** Runs the query with the setting that the message advises. */

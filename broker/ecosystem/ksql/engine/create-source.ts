@@ -91,7 +91,7 @@ export async function createSource(
     source = {
       ...declared,
       ...resolveCapturedSource(declared, captured),
-      capture: { ...capture, columnNames },
+      capture: { ...capture, columnNames, isMysql: captured?.isMysql === true },
     }
     checkColumns(source.columns, statement)
   } else {

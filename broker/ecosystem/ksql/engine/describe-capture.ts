@@ -15,6 +15,7 @@ import { FORMATS_BY_SCHEMA, inferPart } from './infer-source.ts'
 
 /** The lowest scale for a decimal column that has none in its database. */
 const MIN_VARIABLE_SCALE = 10
+const CONNECTOR_HEADER = '__debezium.context.connectorName'
 
 /** The keys or the rows of a captured table. If the format is JSON, the records have no schema, and the columns are a guess. */
 export interface CapturedPart {
@@ -28,6 +29,7 @@ export interface CapturedTopic {
   readonly isRecognised: boolean
   /** True if each value is a row, under the primary key of its table. */
   readonly hasRowKeys: boolean
+  readonly isMysql: boolean
   /** Null if there are no keys, or if they do not name their columns. */
   readonly key: CapturedPart | null
   readonly value: CapturedPart | null
@@ -52,11 +54,18 @@ export async function describeCapture(
     keys.items.at(-1)?.schema?.name?.endsWith('.Key') === true ||
     records.some(({ key }) => key?.toString('latin1', 0, 7) === 'Struct{')
   // The events of an outbox have Debezium's headers too, and the header `id`.
-  const hasContext = hasHeader('__debezium.context.connectorName') && !hasHeader('id')
+  const hasContext = hasHeader(CONNECTOR_HEADER) && !hasHeader('id')
   const isRecognised =
     hasEvents || hasContext || (hasTableKeys && newest.schema?.name?.endsWith('.Value') === true)
+  const source = readMember(newest, 'source')
+  const connector =
+    (source && readMember(source, 'connector')?.value) ??
+    records.flatMap(({ headers = [] }) => headers).find(({ key }) => key === CONNECTOR_HEADER)?.value
   return {
     isRecognised,
+    isMysql: /^(mysql|mariadb)$/.test(
+      typeof connector === 'string' || Buffer.isBuffer(connector) ? connector.toString() : '',
+    ),
     hasRowKeys: isRecognised && !hasEvents && (hasTableKeys || keys.format === 'JSON'),
     key: describePart(keys.items, { format: keys.format, part: 'key' }),
     value: describePart(rows, { format: values.format, part: 'value' }),

@@ -30,7 +30,7 @@ export interface InsertedRecord {
 
 /** One of the newest records of a topic. */
 export type SampledRecord = Pick<InsertedRecord, 'key' | 'value'> & {
-  readonly headers?: readonly { readonly key: string }[]
+  readonly headers?: readonly { readonly key: string; readonly value?: Buffer | null }[]
 }
 
 /** Why a query stops. */

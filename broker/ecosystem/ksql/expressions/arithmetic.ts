@@ -53,7 +53,7 @@ const DOUBLE_OPERATIONS: Operations<number> = {
 export function compileArithmetic(
   { operator, span }: Pick<ExpressionOf<'arithmetic'>, 'operator' | 'span'>,
   [left, right]: readonly [Term, Term],
-  { followsSql }: Scope,
+  { followsSql, followsMysql }: Scope,
 ): Term {
   if (operator === '+' && left.type.kind === 'STRING' && right.type.kind === 'STRING') {
     const join = untyped((first: string | null, second: string | null) =>
@@ -68,7 +68,7 @@ export function compileArithmetic(
     )
   const common = widenNumbers(left.type, right.type)
   const [type, typedOperation] =
-    common.kind === 'DECIMAL'
+    common.kind === 'DECIMAL' || (followsMysql && operator === '/' && common.kind !== 'DOUBLE')
       ? findDecimalOperation(
           operator,
           [digitsOf(left.type), digitsOf(right.type)],
@@ -85,7 +85,7 @@ export function compileArithmetic(
   const operate = untyped<SqlValue>(typedOperation)
   const prepare = (term: Term) => (common.kind === 'DOUBLE' ? convertTerm(term, common) : term).evaluate
   const [evaluateLeft, evaluateRight] = [prepare(left), prepare(right)]
-  const refusesZero = (operator === '/' || operator === '%') && common.kind !== 'DOUBLE'
+  const refusesZero = (operator === '/' || operator === '%') && (common.kind !== 'DOUBLE' || followsSql)
   return {
     type,
     span,
@@ -93,7 +93,8 @@ export function compileArithmetic(
       const first = evaluateLeft(row)
       const second = evaluateRight(row)
       if (first === null || second === null) throw NULL_OPERAND
-      if (refusesZero && (second === 0 || second === 0n)) throw new KsqlError('Division by zero.', span)
+      if (refusesZero && (second === 0 || second === 0n))
+        throw followsMysql ? NULL_OPERAND : new KsqlError('Division by zero.', span)
       return operate(first, second)
     },
   }

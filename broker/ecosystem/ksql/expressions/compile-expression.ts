@@ -8,6 +8,7 @@ import {
   BIGINT,
   BOOLEAN,
   DOUBLE,
+  decimalOf,
   formatType,
   INTEGER,
   isNumeric,
@@ -17,6 +18,7 @@ import {
   type SqlType,
   STRING,
 } from '../types/sql-type.ts'
+import { unlessNull } from '../types/value-parts.ts'
 import { compileArithmetic, compileSign } from './arithmetic.ts'
 import { checkAssignment } from './check-assignment.ts'
 import { compileArray, compileField, compileMap, compileStruct, compileSubscript } from './collections.ts'
@@ -240,14 +242,27 @@ function compileBetween(
 }
 
 function compileCast(node: ExpressionOf<'cast'>, context: Context): Term {
-  const { type: from, evaluate } = compile(node.operand, context)
+  const operand = compile(node.operand, context)
   const type = resolveType(node.type, context.scope.findCustomType)
+  const isWhole = type.kind === 'INTEGER' || type.kind === 'BIGINT'
+  const { type: from, evaluate } = context.scope.followsSql && isWhole ? roundToWhole(operand) : operand
   // ksqlDB's test cases require this one cast to wrap around. It must not do so on the way into a total.
   const cast =
     (context.scope.feedsAggregation ? undefined : findWrappingMapCast(from, type)) ?? findCast(from, type)
   if (cast === undefined)
     throw new KsqlError(`${formatType(from)} cannot be cast to ${formatType(type)}.`, node.span)
   return { type, span: node.span, evaluate: (row) => cast(evaluate(row)) }
+}
+
+/** A database rounds where ksqlDB cuts off the fraction: a decimal away from zero, and a double to the even neighbour. */
+function roundToWhole(term: Term): Term {
+  const { type, span, evaluate } = term
+  if (type.kind === 'DECIMAL') return convertTerm(term, decimalOf(type.precision - type.scale + 1, 0))
+  if (type.kind !== 'DOUBLE') return term
+  const round = unlessNull((value: number) =>
+    Math.abs(value % 1) === 0.5 ? 2 * Math.round(value / 2) : Math.round(value),
+  )
+  return { type, span, evaluate: (row) => round(evaluate(row)) }
 }
 
 function compileCase({ operand, branches, otherwise, span }: ExpressionOf<'case'>, context: Context): Term {

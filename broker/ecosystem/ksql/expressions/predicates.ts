@@ -1,7 +1,7 @@
 /** Comparisons, IN and LIKE. A comparison with null is false, unless the scope follows SQL. */
 import type { ComparisonOperator, Expression, ExpressionOf } from '../language/ast.ts'
 import { widenNumbers } from '../types/cast.ts'
-import { areEqual, compareValues, isOrdered } from '../types/compare-values.ts'
+import { areEqual, compareValues, foldText, isOrdered } from '../types/compare-values.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import {
   BIGINT,
@@ -14,7 +14,7 @@ import {
 } from '../types/sql-type.ts'
 import { isTimeKind } from '../types/time-text.ts'
 import { findCommonType, unify } from './common-type.ts'
-import { type Context, convertTerm, NULL_OPERAND, type Term } from './term.ts'
+import { type Context, convertTerm, type Evaluate, NULL_OPERAND, type Term } from './term.ts'
 
 const TESTS: Readonly<Record<ComparisonOperator, (left: SqlValue, right: SqlValue) => boolean>> = {
   '=': areEqual,
@@ -47,7 +47,7 @@ export function compileComparison(
       `${formatType(left.type)} and ${formatType(right.type)} cannot be compared with ${operator}.`,
       span,
     )
-  const [evaluateLeft, evaluateRight] = [convertTerm(left, type).evaluate, convertTerm(right, type).evaluate]
+  const [evaluateLeft, evaluateRight] = [toCompared(left, type, context), toCompared(right, type, context)]
   const test = TESTS[operator]
   const comparesNull = operator.startsWith('IS')
   const unknown = context.scope.followsSql ? null : false
@@ -67,8 +67,8 @@ export function compileIn({ operand, items, isNegated, span }: ExpressionOf<'in'
   const needle = context.compile(operand, context)
   const terms = items.map((item) => compileSide(item, operand, context))
   const type = findCommonType([needle, ...terms])
-  const { evaluate } = convertTerm(needle, type)
-  const candidates = terms.map((term) => convertTerm(term, type).evaluate)
+  const evaluate = toCompared(needle, type, context)
+  const candidates = terms.map((term) => toCompared(term, type, context))
   return {
     type: BOOLEAN,
     span,
@@ -90,17 +90,26 @@ export function compileLike(like: ExpressionOf<'like'>, context: Context): Term 
     if (type.kind !== 'STRING') throw new KsqlError(`LIKE needs a STRING, not ${formatType(type)}.`, span)
   if (like.escape !== null && like.escape.length !== 1)
     throw new KsqlError('ESCAPE needs exactly one character.', like.span)
+  const [evaluateText, evaluatePattern] = [
+    toCompared(text, text.type, context),
+    toCompared(pattern, text.type, context),
+  ]
   let last = { source: '', codes: parseLikePattern('', null) }
   return {
     type: BOOLEAN,
     span: like.span,
     evaluate: (row) => {
-      const [value, source] = [text.evaluate(row), pattern.evaluate(row)]
+      const [value, source] = [evaluateText(row), evaluatePattern(row)]
       if (typeof value !== 'string' || typeof source !== 'string') throw NULL_OPERAND
       if (source !== last.source) last = { source, codes: parseLikePattern(source, like.escape) }
       return matchesLike(value, last.codes) !== like.isNegated
     },
   }
+}
+
+function toCompared(term: Term, type: SqlType, { scope }: Context): Evaluate {
+  const { evaluate } = convertTerm(term, type)
+  return scope.ignoresCase && type.kind === 'STRING' ? (row) => foldText(evaluate(row)) : evaluate
 }
 
 /** A text that is compared with ROWTIME or a window bound stands for a timestamp. */

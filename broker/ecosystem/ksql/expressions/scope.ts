@@ -34,6 +34,10 @@ export interface Scope {
   readonly feedsAggregation?: boolean | undefined
   /** True if a comparison with null is null, as in a database, and a null operand affects only its own operator. */
   readonly followsSql?: boolean | undefined
+  /** True if a quotient of integers is a decimal, and a division by zero is null. */
+  readonly followsMysql?: boolean | undefined
+  /** True if comparisons of texts ignore letter case and accents. */
+  readonly ignoresCase?: boolean | undefined
   /** True if an error stops the query, as in a database, instead of giving null. */
   readonly stopsAtErrors?: boolean | undefined
   /** The query's properties, such as `ksql.functions.collect_list.limit`. */

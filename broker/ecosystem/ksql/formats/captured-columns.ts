@@ -51,7 +51,7 @@ function compileColumn(
       if (!(cause instanceof KsqlError)) throw cause
       if (cause.code === 'inexact')
         throw new KsqlError(
-          `A value of ${quoteName(name)} has more digits after the point than ${formatType(type)}. To round such values, run SET '${ROUND_SETTING}' = 'true'; before the query. To keep all digits, declare another source with a wider column and CAPTURED = true.`,
+          `A value of ${quoteName(name)} has more digits after the point than ${formatType(type)}. To round such values, run SET '${ROUND_SETTING}' = 'true'; before the query. To keep all digits, declare a source under a new name, with a wider column and CAPTURED = true.`,
           undefined,
           { cause, code: 'advised' },
         )

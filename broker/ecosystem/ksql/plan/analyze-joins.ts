@@ -45,8 +45,9 @@ export function analyzeJoins(query: Query, names: QueryNames): JoinStep[] {
   for (const [index, clause] of query.joins.entries()) {
     const right = names.getSource(clause.relation.alias, clause.span)
     const { leftKey, rightKey } = splitCondition(clause, { names, leftCount: index + 1 })
-    const isLeftKeyed = includesExpression(keyExpressions, leftKey)
-    const isRightKeyed = includesExpression(singleKeyOf(right), rightKey)
+    const hasWholeKey = first.source.kind === 'TABLE' && listsWholeKey(rightKey, right)
+    const isLeftKeyed = !hasWholeKey && includesExpression(keyExpressions, leftKey)
+    const isRightKeyed = hasWholeKey || includesExpression(singleKeyOf(right), rightKey)
     const isForeignKey = first.source.kind === 'TABLE' && !isLeftKeyed
     if (clause.type === 'OUTER') keyExpressions = []
     else if (!isForeignKey) keyExpressions = [...(isLeftKeyed ? keyExpressions : [leftKey]), rightKey]
@@ -72,6 +73,17 @@ export function canSwapFirstJoin({ joins: [clause] }: Query, names: QueryNames):
   )
 }
 
+/** True for a struct of all columns of a captured table's key, if that has several. */
+export function listsWholeKey(expression: Expression, right: QuerySource): boolean {
+  const keys = keyReferencesOf(right).map(fingerprintOf)
+  return (
+    right.source.capture?.isTyped === true &&
+    keys.length > 1 &&
+    expression.kind === 'struct' &&
+    expression.fields.map(({ value }) => fingerprintOf(value)).join() === keys.join()
+  )
+}
+
 function singleKeyOf(source: QuerySource): Expression[] {
   const references = keyReferencesOf(source)
   return references.length === 1 ? references : []
@@ -84,7 +96,7 @@ function splitCondition(
   const condition = names.resolve(on)
   if (condition.kind !== 'comparison' || condition.operator !== '=') {
     throw new KsqlError(
-      'A join needs exactly one condition, of the form left = right. To join on several columns, compare two STRUCTs.',
+      'A join needs exactly one condition, of the form left = right. Put a filter into WHERE, or, for an outer join, into a table of its own. Two streams can also compare STRUCTs of several columns.',
       on.span,
     )
   }
@@ -145,7 +157,7 @@ function checkKinds(
         : `on a primary key of one column, but its key is ${keyNames.join(', ')}`
     const advice =
       leftKind === 'TABLE' && isLeftKeyed
-        ? ` Put ${name} first, or group it by this column in a table of its own, and join that table.`
+        ? ` Group ${name} by this column in a table of its own, and join that table.${clause.type === 'INNER' ? ` Or put ${name} first.` : ''}`
         : ''
     throw new KsqlError(`The table ${name} can be joined only ${rule}.${advice}`, rightKey.span)
   }

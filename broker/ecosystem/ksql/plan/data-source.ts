@@ -39,6 +39,8 @@ export interface Capture {
   readonly hasRowKeys: boolean
   /** A column gives the records their time, so those of a snapshot are in no order. */
   readonly isUnordered: boolean
+  /** A typed source of MySQL or MariaDB. */
+  readonly isMysql?: boolean
   /** All columns of the table when a typed source was declared, by which a renamed column is found. */
   readonly columnNames?: readonly string[]
 }
@@ -108,6 +110,7 @@ export function captureOf(sources: readonly { readonly source: DataSource }[]): 
   return {
     isTyped: captures.some(({ isTyped }) => isTyped),
     hasRowKeys: false,
+    ...(captures.every(({ isMysql }) => isMysql) && { isMysql: true }),
     isUnordered: captures.some(({ isUnordered }) => isUnordered),
   }
 }

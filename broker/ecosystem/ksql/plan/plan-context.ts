@@ -25,6 +25,9 @@ export interface PlanContext {
   readonly feedsAggregation?: boolean
   /** True for a query on a typed captured source, whose result must be that of the database. */
   readonly followsSql?: boolean
+  /** See `Scope`. */
+  readonly followsMysql?: boolean
+  readonly ignoresCase?: boolean
   /** @throws KsqlError */
   readonly getSource: (name: Name) => DataSource
   readonly findCustomType: (name: string) => SqlType | undefined
@@ -74,6 +77,8 @@ export function scopeOf(layout: Layout, context: PlanContext): Scope {
     functions: context.functions,
     feedsAggregation: context.feedsAggregation,
     followsSql: context.followsSql,
+    followsMysql: context.followsMysql,
+    ignoresCase: context.ignoresCase,
     stopsAtErrors: context.followsSql && !readFlag(context.properties, SKIP_SETTING),
     properties: context.properties,
   }

@@ -6,7 +6,7 @@ import type { Expression, JoinWindow as WithinClause } from '../language/ast.ts'
 import { fingerprintOf } from '../language/expression-tree.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, isSameType, type Row, type SqlType } from '../types/sql-type.ts'
-import { isColumn, type JoinStep } from './analyze-joins.ts'
+import { isColumn, type JoinStep, listsWholeKey } from './analyze-joins.ts'
 import type { AnalyzedQuery } from './analyze-query.ts'
 import { checkKeyType } from './check-key-type.ts'
 import { captureOf, type DataSource, formatSpecOf, hasSchemaInKeys } from './data-source.ts'
@@ -308,10 +308,12 @@ function joinTables(
     const checked = isColumn(step.leftKey)
       ? leftTable
       : leftTable.mapValues(check, { name: `${options.name}-check`, span })
+    const isWholeKey = listsWholeKey(step.rightKey, step.right)
     const errors = { report: () => undefined }
     const foreignKey = (row: Row): Key => {
       const value = leftKey.evaluate(row, errors)
-      return value === null ? null : [value]
+      const key: Row = isWholeKey && Array.isArray(value) ? value : [value]
+      return key.includes(null) ? null : key
     }
     table = checked[type === 'LEFT' ? 'leftJoinOnForeignKey' : 'joinOnForeignKey']<Key, Row, Row>(
       rightTable,

@@ -1,4 +1,5 @@
 /** Plans a pull query on a table: it looks up keys in the store of the table's query, or reads all rows. */
+
 import type { StoreReader, StoreRow } from '../../streams/index.ts'
 import type { Query } from '../language/ast.ts'
 import { findNodes } from '../language/expression-tree.ts'
@@ -7,6 +8,7 @@ import type { Row } from '../types/sql-type.ts'
 import { isColumn } from './analyze-joins.ts'
 import { type AnalyzedQuery, analyzeQuery } from './analyze-query.ts'
 import { columnsOf, isWindowColumn, readableColumnsOf } from './data-source.ts'
+import { withDatabaseRules } from './database-rules.ts'
 import { findLookupKeys } from './find-lookup-keys.ts'
 import type { TableView } from './flow.ts'
 import {
@@ -68,7 +70,7 @@ export function planTablePull(
 ): TablePullPlan {
   const { query, where, select } = analyzed
   const [{ alias, source, span }] = analyzed.names.sources
-  const context = { ...outerContext, followsSql: source.capture?.isTyped === true }
+  const context = withDatabaseRules(outerContext, source.capture)
   const layout = readableColumnsOf(source).map(({ name, type }) => ({
     expression: columnReference(alias, name, span),
     type,

@@ -12,6 +12,7 @@ import { includesExpression, isColumn } from './analyze-joins.ts'
 import { type AnalyzedQuery, analyzeQuery } from './analyze-query.ts'
 import { findTotals } from './count-rows-once.ts'
 import { captureOf, type TimestampColumn } from './data-source.ts'
+import { withDatabaseRules } from './database-rules.ts'
 import type { Flow } from './flow.ts'
 import { ORIGIN_COLUMNS, type Outline, shapeOf } from './outline.ts'
 import { planAggregation } from './plan-aggregation.ts'
@@ -42,7 +43,7 @@ export function planQueryBody(
   options: { readonly isPersistent: boolean; readonly timestamp?: TimestampColumn | null },
 ): QueryBody {
   const analyzed = analyzeQuery(query, outerContext, options)
-  const context = { ...outerContext, followsSql: captureOf(analyzed.names.sources)?.isTyped === true }
+  const context = withDatabaseRules(outerContext, captureOf(analyzed.names.sources))
   const { where, partitionBy, tableFunctions, groupBy, having, select } = analyzed
   const usesColumn = findUsedColumns(analyzed)
   const planning: Planning = {

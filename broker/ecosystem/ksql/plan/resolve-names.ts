@@ -3,7 +3,7 @@ import type { ColumnReference, Expression, Query, Span } from '../language/ast.t
 import { rewrite } from '../language/expression-tree.ts'
 import { quoteName, suggestName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
-import { type DataSource, isWindowColumn, readableColumnsOf } from './data-source.ts'
+import { type DataSource, isWindowColumn, readableColumnsOf, readsChangeEvents } from './data-source.ts'
 import { columnReference, type PlanContext } from './plan-context.ts'
 
 /** A source of a query. */
@@ -89,9 +89,14 @@ export class QueryNames {
 
   /** `ownColumns` are the columns that the query has added before this clause. @throws KsqlError */
   resolve(node: Expression, ownColumns: readonly string[] = []): Expression {
-    return rewrite(node, (part) =>
-      part.kind === 'column' ? this.#resolveColumn(part, ownColumns) : undefined,
-    )
+    // A query for change events says AFTER->NAME, and a typed captured source has that as a column.
+    const readsRows =
+      this.aliasesWith('AFTER').length === 0 && this.sources.some(({ source }) => readsChangeEvents(source))
+    return rewrite(node, (part) => {
+      if (readsRows && part.kind === 'field' && part.base.kind === 'column' && part.base.name === 'AFTER')
+        return this.#resolveColumn({ ...part.base, name: part.name, span: part.span }, ownColumns)
+      return part.kind === 'column' ? this.#resolveColumn(part, ownColumns) : undefined
+    })
   }
 
   #resolveColumn({ source, name, span }: ColumnReference, ownColumns: readonly string[]): ColumnReference {

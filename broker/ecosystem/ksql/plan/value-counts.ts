@@ -5,7 +5,7 @@
 import { compileExpression } from '../expressions/compile-expression.ts'
 import type { CompiledAggregate, Scope } from '../expressions/scope.ts'
 import type { FunctionCall } from '../language/ast.ts'
-import { compareValues, identityOf, isOrdered } from '../types/compare-values.ts'
+import { compareValues, foldText, identityOf, isOrdered } from '../types/compare-values.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { arrayOf, BIGINT, type Row, type SqlValue, STRING, structOf } from '../types/sql-type.ts'
 import { untyped } from '../types/value-parts.ts'
@@ -47,7 +47,7 @@ export function compileValueCounts(
   }
   const step = (difference: number) =>
     untyped((state: State, row: Row) => {
-      const value = evaluate(row)
+      const value = isCount && scope.ignoresCase ? foldText(evaluate(row)) : evaluate(row)
       return value === null ? state : change(state, isOrdered(type) ? value : identityOf(value), difference)
     })
   return {

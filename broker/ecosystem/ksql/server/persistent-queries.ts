@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { describeError } from '../../../base/logger.ts'
 import { waitUntil } from '../../../base/wait-until.ts'
 import { LATEST_TIMESTAMP } from '../../../wire/special-timestamps.ts'
-import { type RunnerOptions, StreamsRunner, type Topology } from '../../streams/index.ts'
+import { isTemporary, type RunnerOptions, StreamsRunner, type Topology } from '../../streams/index.ts'
 import { QueryMap } from '../debug/query-map.ts'
 import { QueryWatch, SAMPLE_INTERVAL_MS } from '../debug/query-watch.ts'
 import type { StopReason } from '../engine/engine-environment.ts'
@@ -19,6 +19,7 @@ import { describeFailure, hasMisplacedKeys, toNotices } from './query-notices.ts
 import { toRunOptions } from './query-settings.ts'
 
 const POLL_INTERVAL_MS = 20
+const RETRY_DELAY_MS = 5_000
 /** How long a pull query waits for a table whose state is being restored. */
 const MAX_RESTORE_WAIT_MS = 30_000
 /** A rate is the mean since the reading before, which is at least this old. */
@@ -44,6 +45,7 @@ interface Run {
   /** Null if the query has no plan. */
   readonly watch: QueryWatch | null
   readonly errors: ErrorTally
+  cancelRetry?: () => void
   rate: { readonly atMs: number; readonly count: number; readonly perSec: number | null }
 }
 
@@ -83,6 +85,7 @@ export class PersistentQueries {
   /** Resolves when the start offsets are fixed, so that the query sees every record that is written afterwards. */
   async start(query: PersistentQuery): Promise<void> {
     const { isReadOnly, replicationFactor, log, createTopics, ...shared } = this.#parts
+    this.#runs.get(query.id)?.cancelRetry?.()
     const errors = new ErrorTally()
     const { clock } = shared.runtime
     const watch =
@@ -135,11 +138,24 @@ export class PersistentQueries {
         watch?.sample({ atMs: clock.nowMs(), steps: runner.metrics().steps }),
       ),
     )
-    await runner.start().catch(() => {}) // the state of the runner has the error
+    // The state of the runner has the error. A cluster that is still busy with its own start gets another attempt.
+    await runner.start().catch((error: unknown) => {
+      const run = this.#runs.get(query.id)
+      if (run?.runner === runner && isTemporary(error))
+        run.cancelRetry = clock.after(RETRY_DELAY_MS, () => {
+          this.start(run.query).catch((cause: unknown) =>
+            shared.logger.error('a query cannot be started again', {
+              id: query.id,
+              error: describeError(cause),
+            }),
+          )
+        })
+    })
   }
 
   async stop(id: string, reason: StopReason): Promise<void> {
     const runner = this.#runs.get(id)?.runner
+    this.#runs.get(id)?.cancelRetry?.()
     // A reset that fails must find the runner again.
     if (reason !== 'reset') this.#runs.delete(id)
     await runner?.stop()

@@ -5,6 +5,7 @@ import type { Properties } from '../engine/index.ts'
 import { CHANGED_COLUMN_SETTING, ROUND_SETTING } from '../formats/captured-columns.ts'
 import { suggestName } from '../language/suggest-name.ts'
 import { COUNT_CHANGES_SETTING } from '../plan/count-rows-once.ts'
+import { EXACT_TEXT_SETTING } from '../plan/database-rules.ts'
 import { SKIP_SETTING } from '../plan/plan-context.ts'
 import { REPARTITION_SETTING } from '../plan/plan-source.ts'
 import { KsqlError } from '../types/ksql-error.ts'
@@ -16,6 +17,7 @@ const CHOICES = {
   [PARTIAL_TABLES_SETTING]: ['false', 'true'],
   [SKIP_SETTING]: ['false', 'true'],
   [COUNT_CHANGES_SETTING]: ['false', 'true'],
+  [EXACT_TEXT_SETTING]: ['false', 'true'],
   [ROUND_SETTING]: ['false', 'true'],
   [CHANGED_COLUMN_SETTING]: ['stop', 'renamed', 'replaced'],
 } as const

@@ -40,6 +40,7 @@ export async function sampleTopic(
           ...record,
           key: record.key && Buffer.from(record.key),
           value: record.value && Buffer.from(record.value),
+          headers: record.headers.map(({ key, value }) => ({ key, value: value && Buffer.from(value) })),
         })),
       )
     }

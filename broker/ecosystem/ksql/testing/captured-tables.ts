@@ -25,6 +25,7 @@ export interface CaptureOptions {
   readonly converter?: (typeof CONVERTERS)[number] | 'schemaless'
   /** True for ExtractNewRecordState. */
   readonly isFlat?: boolean
+  readonly connector?: 'mariadb'
 }
 
 /** Writes one change. A truncate has no row. */
@@ -41,15 +42,19 @@ export class CapturedTables {
     this.#options = options
   }
 
-  /** Creates the topic of a table whose first column is its primary key. */
-  async capture(topic: string, columns: Readonly<Record<string, Schema>>): Promise<WriteChange> {
+  /** Creates the topic of a table whose first `keyCount` columns are its primary key. */
+  async capture(
+    topic: string,
+    columns: Readonly<Record<string, Schema>>,
+    keyCount = 1,
+  ): Promise<WriteChange> {
     await this.cluster.createTopic({ name: topic, partitionCount: 1, replicationFactor: 1, configs: {} })
     const struct = (name: string, members: Readonly<Record<string, Schema>>): StructSchema => ({
       type: 'struct',
       name: `shop.${topic}.${name}`,
       fields: Object.entries(members).map(([field, schema]) => ({ name: field, schema })),
     })
-    const key = struct('Key', Object.fromEntries(Object.entries(columns).slice(0, 1)))
+    const key = struct('Key', Object.fromEntries(Object.entries(columns).slice(0, keyCount)))
     const row = { ...struct('Value', columns), optional: true }
     const source = struct('Source', { table: { type: 'string' } })
     const event = struct('Envelope', { before: row, after: row, source, op: { type: 'string' } })
@@ -63,10 +68,15 @@ export class CapturedTables {
         key:
           values === undefined
             ? null
-            : await this.#encode(`${topic}-key`, new Struct(key, values.slice(0, 1))),
+            : await this.#encode(`${topic}-key`, new Struct(key, values.slice(0, keyCount))),
         value: value && (await this.#encode(`${topic}-value`, value)),
         timestampMs: ++this.#timeMs,
-        headers: [{ key: '__debezium.context.connectorName', value: Buffer.from('postgresql') }],
+        headers: [
+          {
+            key: '__debezium.context.connectorName',
+            value: Buffer.from(this.#options.connector ?? 'postgresql'),
+          },
+        ],
       })
     }
   }

@@ -26,6 +26,11 @@ export function areEqual(left: SqlValue, right: SqlValue): boolean {
   return left !== null && right !== null && identityOf(left) === identityOf(right)
 }
 
+/** Returns a text without its letter case and accents, and any other value as it is. */
+export function foldText<Value extends SqlValue>(value: Value): Value | string {
+  return typeof value === 'string' ? value.normalize('NFD').replaceAll(/\p{M}/gu, '').toLowerCase() : value
+}
+
 /** Returns a text that is the same only for equal values of one type. */
 export function identityOf(value: SqlValue): string {
   if (typeof value === 'string') return JSON.stringify(value)

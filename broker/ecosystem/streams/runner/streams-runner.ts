@@ -383,7 +383,8 @@ export class StreamsRunner {
   }
 }
 
-function isTemporary(error: unknown): boolean {
+/** True if another attempt can succeed. */
+export function isTemporary(error: unknown): boolean {
   let cause = error instanceof StreamsError && error.code === 'cluster-failed' ? error.cause : error
   if (!(cause instanceof KafkaError)) return false
   for (let depth = 0; depth < MAX_CAUSE_DEPTH && cause instanceof KafkaError; depth += 1) {

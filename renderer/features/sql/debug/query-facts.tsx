@@ -56,7 +56,10 @@ export function QueryFacts({
         <Figure label="written">
           <Rate value={stages.at(-1)?.recordsPerSec ?? null} />
         </Figure>
-        <Figure label={`late or faulty ${periodLabel}`} tone={lostCount > 0 ? 'notice' : undefined}>
+        <Figure
+          label={`dropped as late or faulty ${periodLabel}`}
+          tone={lostCount > 0 ? 'notice' : undefined}
+        >
           {formatInteger(lostCount)}
         </Figure>
       </Figures>
