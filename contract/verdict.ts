@@ -55,7 +55,7 @@ export type PartitionVerdict = z.infer<typeof PartitionVerdict>
 /** The verdict of a group is that of its worst partition. Left-over offsets do not count. */
 export const GroupVerdict = z.object({
   ...VerdictFields,
-  /** The offset that a stuck group has not got past for the longest time. The cause can be a later record, or none. */
+  /** The offset that a stuck group has not advanced past for the longest time. The cause can be a later record, or none. */
   stuckAt: z.object({ topic: z.string(), partition: PartitionIndex, offset: z.number() }).optional(),
   /** True if the group is stuck, or a minute behind and not given up. Null while its delay is too unsure to tell. */
   needsAttention: z.boolean().nullable(),

@@ -212,7 +212,7 @@ test('fixes a setting that Java ignores, and exports what means the same there',
     'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
     'transforms.t.exclude': 'Card',
   })
-  await expect(page.getByText('To mean the same on Java, the file has')).toBeVisible()
+  await expect(page.getByText('To behave the same on Java, the file includes')).toBeVisible()
   await saveScreenshotVariants(page, 'connect-exported')
   await page.getByRole('button', { name: 'Set transforms.t.exclude=Card' }).first().press('Enter')
   await expect(field(page, 'transforms.t.exclude')).toHaveValue('Card')

@@ -80,7 +80,7 @@ test('undoes a config change in the activity log', async ({ loupe: { page } }) =
   const resetRow = activityLog.getByRole('row', { name: /Reset config payments/ })
   await resetRow.getByRole('button', { name: 'Undo' }).click()
   await expect(page.getByRole('dialog')).toContainText(
-    /Deletes (up to [\d,]+ of [\d,]+ records|no record) now/,
+    /Deletes (up to [\d,]+ of [\d,]+ records|no records) now/,
   )
   await page.getByRole('dialog').getByRole('textbox').fill('payments')
   await page.keyboard.press('Enter')
@@ -104,7 +104,7 @@ test('changes a broker config twice, and shows both values before it undoes the 
   await page.getByLabel('Activity', { exact: true }).click()
   const rows = page.getByRole('row', { name: /Change config broker 1/ })
   await rows.nth(1).getByRole('button', { name: 'Undo' }).click()
-  await expect(dialog).toContainText('was left as 2000000, and is now 3000000')
+  await expect(dialog).toContainText('was set to 2000000, and is now 3000000')
   await saveScreenshotVariants(page, 'undo-conflict')
   await dialog.getByRole('button', { name: 'Cancel' }).click()
   await rows.nth(1).click()

@@ -188,12 +188,12 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
         [seconds < 125
           ? `behind is ${listWaiting('behind').length} records behind`
           : (Object.keys(reasons).find((title) =>
-              title.startsWith('behind is stuck: it has not got past offset'),
+              title.startsWith('behind is stuck: it has not advanced past offset'),
             ) ?? 'stuck')]: expect.stringMatching(/^About \d+ h delay/),
-        [`held is stuck: it has not got past offset ${handled.get('held')?.[0]} in partition 0`]:
+        [`held is stuck: it has not advanced past offset ${handled.get('held')?.[0]} in partition 0`]:
           expect.stringContaining('open transaction'),
         'stuck may be stuck': expect.stringContaining(
-          `in 1 partition, so the lag leaves out up to ${listWaiting('stuck').length} records`,
+          `in 1 partition, so the lag excludes up to ${listWaiting('stuck').length} records`,
         ),
       })
       for (const { groupId, delay, sampledAtMs } of await client.history.groups({ connectionId })) {

@@ -18,7 +18,7 @@ const KINDS = [
     seen: 'stalls.in-0, where records wait',
   },
   { name: 'reorders', flags: '--match id', verdict: 'audit-failed', seen: 'out of order' },
-  { name: 'drops', flags: '--timeout 20', verdict: 'audit-failed', seen: 'gave no output' },
+  { name: 'drops', flags: '--timeout 20', verdict: 'audit-failed', seen: 'produced no output' },
   { name: 'stores', flags: '--fail-on cannot-tell', verdict: 'cannot-tell', seen: 'Loss was not checked' },
 ] as const
 

@@ -176,7 +176,7 @@ it('tells slow, blocked, crashing and stopped consumers apart', {
   expect(Object.fromEntries(rows.map(({ group, verdict }) => [group, verdict]))).toEqual(TRUTHS)
   expect(rows.find(({ group }) => group === 'stopped')?.delaySeconds).toBeGreaterThan(30)
   expect((await loupe.run(['health', '--connection', 'Far'])).stdout).toContain(
-    'blocked is stuck: it has not got past offset 12 in partition 1',
+    'blocked is stuck: it has not advanced past offset 12 in partition 1',
   )
 
   await blocked.disconnect()

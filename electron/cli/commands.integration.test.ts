@@ -103,7 +103,7 @@ describe('without the app', () => {
     ])
     expect(await run(`undo ${entries.at(-1).id} --yes`)).toMatchObject({
       status: 1,
-      stderr: expect.stringContaining('may have records'),
+      stderr: expect.stringContaining('may contain records'),
     })
   })
 

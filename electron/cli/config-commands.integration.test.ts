@@ -180,7 +180,7 @@ it('names the groups that have not read what a shorter retention deletes', async
   await run('groups reset behind --topic clicks --to earliest --yes')
   await run('groups reset done --topic clicks --to latest --yes')
   const { stderr } = await run('topics alter clicks --config retention.ms=1 --dry-run')
-  expect(stderr).toMatch(/Deletes up to 2 of 2 records now.* not yet read by behind\./)
+  expect(stderr).toMatch(/Deletes up to 2 of 2 records now.* not yet been read by behind\./)
 })
 
 it('names a group without a commit in a partition that a shorter retention empties', async () => {
@@ -189,7 +189,7 @@ it('names a group without a commit in a partition that a shorter retention empti
   await run('groups reset stuck --topic views:0 --to latest --yes')
   await run('groups reset finished --topic views --to latest --yes')
   const { stderr } = await run('topics alter views --config retention.ms=1 --dry-run')
-  expect(stderr).toContain('stay longer. Some are in a partition without a commit of stuck.')
+  expect(stderr).toContain('stay longer. Some are in a partition that has no committed offset for stuck.')
 })
 
 it('says that a port which closes the connection can require a login', async () => {

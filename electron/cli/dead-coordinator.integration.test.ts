@@ -69,8 +69,8 @@ it('health says that the groups of the dead coordinator were not checked', async
 
 it('does not call a topic unused or without an owner', async () => {
   const { stderr } = await run('topics delete unread --dry-run')
-  expect(stderr).toContain('It may be in use. Not all groups can be read.')
-  expect(stderr).toContain('It may belong to a service')
+  expect(stderr).toContain('It may be in use. Some groups could not be read.')
+  expect(stderr).toContain('The topic may belong to a service')
 })
 
 it('marks the highest lag of a topic as a lower bound', async ({ signal }) => {

@@ -129,7 +129,7 @@ it('continues after a restart, pauses after its wave, and rolls back', async () 
   })
   await start(moves, SLOW)
   await expectCopying()
-  expect(await start(moves, SLOW)).toContain('has a run on this cluster')
+  expect(await start(moves, SLOW)).toContain('is already running on this cluster')
   await app.dispose()
   await startApp()
   await expectRun({ state: 'running', finishedCount: 0 })
@@ -252,7 +252,7 @@ it('notices a topic that lands on a drained broker, before the start and during 
   const change = toReassignChange(request, (await plan(request)).moves, FAST)
   await createOnBroker1('early')
   expect(await app.services.changes.preview({ connectionId, changes: [change] }, context)).toMatchObject([
-    { problem: expect.stringContaining('Broker 1 has got more replicas') },
+    { problem: expect.stringContaining('Broker 1 has received more replicas') },
   ])
   const result = loupe.run('balancer drain 1 --throttle 1 --disk-limit 100 -c shop -y'.split(' '))
   await expectRun({ state: 'running' })

@@ -272,7 +272,7 @@ it('manages a role with commands, and undoes its deletion', async () => {
     await run(`${line} -c shop -y`)
   expect((await listAcls()).map((acl) => aclText(acl))).toEqual(['Write on topics a*, from any host'])
   expect(await change({ type: 'role', role: 'writer', definition: null, basedOn: 'older' })).toMatchObject([
-    { error: expect.stringContaining('has changed meanwhile') },
+    { error: expect.stringContaining('has changed in the meantime') },
   ])
 })
 

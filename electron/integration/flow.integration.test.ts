@@ -281,7 +281,11 @@ it('names the topics that the user may not read or describe, and traces the othe
     .poll(async () => (await readMap(id)).nodes.filter(({ kind }) => kind === 'topic'), POLL)
     .toMatchObject([{ name: 'listed' }, { name: 'open' }])
   expect(await trace('7', topics, { connectionId: id })).toMatchObject([
-    { records: [], wasSearched: false, caveats: [{ message: expect.stringContaining('may not describe') }] },
+    {
+      records: [],
+      wasSearched: false,
+      caveats: [{ message: expect.stringContaining('not authorized to describe') }],
+    },
     {
       records: [],
       wasSearched: false,

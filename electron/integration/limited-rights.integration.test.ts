@@ -60,7 +60,7 @@ it('does not call a topic unused whose only reader is hidden', async () => {
     connectionId,
     changes: [{ type: 'deleteTopic', topic: 'team.audit' }],
   })
-  expect(preview?.consequence).toMatch(/Not (checked.*|all )groups/)
+  expect(preview?.consequence).toMatch(/Not checked.*groups|Some groups could not be read/)
   expect((await client.topics.consumers({ connectionId, name: 'team.audit' })).caveats).toMatchObject([
     { subject: 'groups', code: 'hidden' },
   ])
@@ -81,7 +81,7 @@ it('notices in a plan that the login no longer sees all groups', async () => {
     ['DENY', 'DESCRIBE', 'CLUSTER', 'kafka-cluster'],
     ['DENY', 'DESCRIBE', 'GROUP', 'other.'],
   ])
-  expect(await readUse()).toContain('Not all groups can be read')
+  expect(await readUse()).toContain('Some groups could not be read')
   await client.connections.disconnect(input)
 })
 
@@ -170,7 +170,7 @@ it('answers each call of a tool with the rights of that moment', async () => {
 it('exports what the login may read, and names the rest', async () => {
   const { caveats } = await client.configFiles.export({ connectionId, scopes: [] })
   expect(listMessages(caveats)).toContainEqual(
-    expect.stringMatching(/^This export lacks users, ACLs and roles/),
+    expect.stringMatching(/^This export does not include users, ACLs and roles/),
   )
   const scopes = [{ kind: 'user', pattern: '*' } as const]
   await expect(client.configFiles.export({ connectionId, scopes })).rejects.toThrow('Describe permission')

@@ -145,13 +145,13 @@ afterAll(async () => {
 it.each(['admin.pem', 'admin.p12'])('keeps the ACLs and the role of the certificate in %s', async (name) => {
   const keyStore = path.join(path.dirname(target.client?.propertiesFile ?? ''), name)
   const id = await connect(target, { protocol: 'SSL', keyStore }, target.listeners?.['CERTIFICATE'])
-  expect((await expectKept(id, ['User:admin', 'admins'])).join()).not.toContain('cannot be sure')
+  expect((await expectKept(id, ['User:admin', 'admins'])).join()).not.toContain('cannot reliably determine')
 })
 
 it('keeps the subject of an OAuth token, and not its client id', async () => {
   const { port } = z.object({ port: z.number() }).parse(tokenServer.address())
   const id = await connect(target, { mechanism: 'OAUTHBEARER', tokenUrl: `http://127.0.0.1:${port}` })
-  expect((await expectKept(id, ['User:robot'])).join()).not.toContain('cannot be sure')
+  expect((await expectKept(id, ['User:robot'])).join()).not.toContain('cannot reliably determine')
 })
 
 it('keeps ANONYMOUS for a connection without a login, and warns about the ACLs of all users', async () => {
@@ -185,7 +185,7 @@ it('warns if the brokers name principals in their own way, but only if access is
     const connectionId = await connect(custom)
     const change = { type: 'setPassword', user: 'old', mechanism: 'SCRAM-SHA-512', password: 'x' } as const
     await app.services.changes.apply({ connectionId, changes: [{ change }] }, context)
-    const warning = /cannot be sure.*org.example.Builder/
+    const warning = /cannot reliably determine.*org.example.Builder/
     await expect
       .poll(async () => listMessages((await plan(connectionId)).caveats).join(), { timeout: WAIT_TIMEOUT_MS })
       .toMatch(warning)

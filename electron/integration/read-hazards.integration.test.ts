@@ -140,7 +140,7 @@ const READERS: Record<string, (topic: string) => Promise<Answer>> = {
     return {
       count: inputCount,
       caveats: [],
-      notes: listMessages(caveats).filter((note) => !/not yet out|share their id/.test(note)),
+      notes: listMessages(caveats).filter((note) => !/may be unread or lost|share their id/.test(note)),
     }
   },
 }

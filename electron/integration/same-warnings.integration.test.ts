@@ -67,7 +67,7 @@ const RISKY_CHANGES: Record<ClusterChange['type'], RiskyChange[] | null> = {
     },
     {
       change: { type: 'topicConfig', topic: 'table', config: 'cleanup.policy', value: 'delete' },
-      warning: 'Compaction ends for table',
+      warning: 'table will no longer be compacted',
       command: 'topics alter table --config cleanup.policy=delete',
       yaml: topicYaml('table', { 'cleanup.policy': 'delete' }),
       tool: ['change_topic', { topic: 'table', configs: { 'cleanup.policy': 'delete' } }],
@@ -106,7 +106,7 @@ const RISKY_CHANGES: Record<ClusterChange['type'], RiskyChange[] | null> = {
   deleteAcl: [
     {
       change: { type: 'deleteAcl', acl: { ...ACL, resourceType: 'GROUP', resourceName: '*' } },
-      warning: 'takes access from User:ops, which can lock this connection out',
+      warning: 'revokes access from User:ops, which may lock out this connection',
       command: 'acls remove --principal User:ops --operation Read --group *',
       yaml: userYaml('ops', [
         { resource: { type: 'cluster' }, operations: ['Create', 'Alter', 'AlterConfigs', 'Delete'] },
@@ -131,7 +131,7 @@ const RISKY_CHANGES: Record<ClusterChange['type'], RiskyChange[] | null> = {
   quota: [
     {
       change: { type: 'quota', entity: { user: 'User:ops' }, quota: 'producer_byte_rate', value: 1024 },
-      warning: 'limits nobody',
+      warning: 'applies to no user',
       isRefused: true,
       command: 'quotas alter --user User:ops --set producer_byte_rate=1024',
     },

@@ -133,7 +133,7 @@ it.each(['FULL', null])('an undo restores versions that the level %s would refus
 it('an undo asks before it makes an old schema the latest', async () => {
   await registerIncompatible('old')
   const undo = (await apply(toDeletion('old', 1)))?.undo
-  const error = 'The schema of version 1 becomes the latest of old, in place of that of version 2.'
+  const error = 'The schema of version 1 becomes the latest schema of old, instead of version 2.'
   expect(await apply(undo)).toMatchObject({ state: 'failed', error })
   expect(await apply(undo, await preview(undo))).toMatchObject({ state: 'done' })
 })
@@ -172,7 +172,7 @@ it('a plan names the subject behind an alias', async () => {
   await put('config/short', { alias: 'real' })
   expect((await apply(toDeletion('short')))?.error).toContain('the registry would delete real')
   expect((await preview(toRegistration('short', toAvro('b'))))?.consequence).toContain(
-    'real gets the new version',
+    'the new version is registered under real',
   )
 })
 
@@ -255,7 +255,7 @@ it('an undo compares numbers as the broker reports them', async () => {
 it('a plan warns of more partitions for the offsets of groups', async () => {
   await client.admin.listGroupOffsets(['any'])
   const seen = await preview({ type: 'addPartitions', topic: '__consumer_offsets', partitionCount: 99 })
-  expect(seen?.consequence).toContain('can lose their offsets')
+  expect(seen?.consequence).toContain('may lose their offsets')
 })
 
 it('the plan of a deletion names the limit of Loupe for groups', async () => {
@@ -275,7 +275,9 @@ it('the plan of a deletion names the limit of Loupe for groups', async () => {
     timestampMs: Date.now() - 60_000,
   })
   const shorter = await preview({ type: 'topicConfig', topic: 'busy', config: 'retention.ms', value: '1000' })
-  expect(shorter?.consequence).toMatch(/not yet read by many.* cannot check that all groups have read them/)
+  expect(shorter?.consequence).toMatch(
+    /not yet been read by many.* cannot check that all groups have read them/,
+  )
 })
 
 it('the plan of a schema lists its changed fields', async () => {
@@ -346,7 +348,7 @@ it('each change of a connector meets it as the earlier changes of the plan leave
     await backend.client.changes.apply({ connectionId, changes: changes.map((change) => ({ change })) }),
   ).toMatchObject([
     { state: 'failed' },
-    { state: 'failed', error: expect.stringContaining('an earlier change of the same object') },
+    { state: 'failed', error: expect.stringContaining('an earlier change to the same object') },
   ])
 })
 

@@ -128,9 +128,9 @@ export class RunAuditor {
     }
     const topics = findRule()
     if (topics.from.length === 0)
-      return 'It reads no topic of others, so only it knows what it meant to write.'
+      return 'The application reads no topic written by others, so its expected output is unknown.'
     if (topics.to.length === 0)
-      return 'It writes no output to Kafka. Perhaps it writes to a database, or with a client that is not assigned to it.'
+      return 'The application writes no output to Kafka. It may write to a database, or use a client that is not assigned to it.'
     const auditor = await cluster.openAuditor()
     this.#auditor = auditor
     if (auditor === null) return 'This cluster runs without the SQL engine.'

@@ -141,7 +141,7 @@ function readTableOffsets(text: string, groupId: string): ParsedOffsets {
       usedId === undefined || usedId === groupId || groupId === ''
         ? null
         : `These are the offsets of the group ${usedId}.`,
-      toolErrors[0] && `The file contains a message of Kafka's tool: “${toolErrors[0].slice(0, 200)}”`,
+      toolErrors[0] && `The file contains a message from Kafka's tool: “${toolErrors[0].slice(0, 200)}”`,
       describeTitleRows(allRows.filter(isTitle)),
       totalRow && `Line ${totalRow.line} was skipped as a total.`,
     ],

@@ -155,7 +155,7 @@ describe('findAttentionItems', () => {
     const stuckAt = { topic: 'orders', partition: 2, offset: 7 }
     const stuck = group({ delay: delayOf(20), verdict: { ...group().verdict, kind: 'stuck', stuckAt } })
     expect(attentionItemsWith({ groups: [group(), stuck] })[0]).toMatchObject({
-      title: 'billing is stuck: it has not got past offset 7 in partition 2',
+      title: 'billing is stuck: it has not advanced past offset 7 in partition 2',
       destination: { tab: 'stuck' },
     })
   })
@@ -261,7 +261,7 @@ describe('alert rules', () => {
       {
         tone: 'notice',
         reason:
-          'Broker 2: “Request handler idle” is 0\u00a0%, below the limit of 30\u00a0%. The alert fires if this lasts',
+          'Broker 2: “Request handler idle” is 0\u00a0%, below the limit of 30\u00a0%. The alert fires if this continues',
       },
     ])
   })

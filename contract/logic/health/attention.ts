@@ -115,7 +115,7 @@ function ruleItems(rules: AlertListing['rules']): AttentionItem[] {
         : shortText
     const subjectText = breach.subject === '' ? '' : `${breach.subject}: `
     const othersText = breach.otherCount === undefined ? '' : ` (and ${breach.otherCount} more)`
-    const stateText = state === 'firing' ? 'The alert is firing' : 'The alert fires if this lasts'
+    const stateText = state === 'firing' ? 'The alert is firing' : 'The alert fires if this continues'
     return {
       id: `rule-${id}`,
       tone: toneOf({ state, severity }),
@@ -277,7 +277,7 @@ function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
         id: toGroupItemId(groupId),
         tone: 'notice',
         title: isStuck
-          ? `${groupId} is stuck${stuckAt ? `: it has not got past offset ${stuckAt.offset} in partition ${stuckAt.partition}` : ''}`
+          ? `${groupId} is stuck${stuckAt ? `: it has not advanced past offset ${stuckAt.offset} in partition ${stuckAt.partition}` : ''}`
           : isBehind
             ? `${groupId} is ${formatFigure(lag, (count) => plural(count, 'record'))} behind`
             : `${groupId} ${isUnassigned ? 'does not read all its partitions' : 'may be stuck'}`,

@@ -57,7 +57,7 @@ export function describeUncommitted(partitions: readonly LogRange[]): string | n
   const counts = partitions.map(countLogOffsets)
   const total = counts.reduce((sum: number, count) => sum + (count ?? 0), 0)
   const records = counts.includes(null) ? 'the records there' : `up to ${plural(total, 'record')}`
-  return `The group has no committed offset in ${plural(partitions.length, 'partition')}, so the lag leaves out ${records}.`
+  return `The group has no committed offset in ${plural(partitions.length, 'partition')}, so the lag excludes ${records}.`
 }
 
 /** Returns the delay of a group or a topic from those of its partitions. */
@@ -100,7 +100,7 @@ export function describeLagParts(partitions: readonly GroupPartition[]): string 
     ...(parts.length > 0 ? [`The lag includes ${parts.join(', and ')}.`] : []),
     ...(beyondCount > 0
       ? [
-          `In ${plural(beyondCount, 'partition')}, the committed offset is beyond the end of the log, so the group can miss records.`,
+          `In ${plural(beyondCount, 'partition')}, the committed offset is beyond the end of the log, so the group may miss records.`,
         ]
       : []),
   ]

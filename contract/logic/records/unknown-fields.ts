@@ -122,7 +122,7 @@ export async function checkField(
   const records = isWholeRange ? 'No record' : `None of the newest ${plural(checkedCount, 'record')}`
   const subject = hasGaps ? `${records} that could be read` : records
   const name = `${target.type === 'header' ? '' : 'field '}${targetText(target)}`
-  const lengthHint = isLength ? ` A JavaScript condition knows value.${targetText(target)}.` : ''
+  const lengthHint = isLength ? ` A JavaScript condition can use value.${targetText(target)}.` : ''
   const suggestion = nearest === null ? lengthHint : ` Did you mean ${targetText(nearest)}?`
   return {
     target,

@@ -56,7 +56,7 @@ const NOTES = {
   'no-commit': 'there is no committed offset to start from',
   'not-in-source': 'the source has no offset for this partition, so it does not change',
   'no-timestamps': 'the records have no timestamps',
-  undecoded: 'some records could not be decoded, so a match can be missed',
+  undecoded: 'some records could not be decoded, so a match may have been missed',
 }
 
 /** Previews an offset reset. @throws AppError if it would change nothing, or only some of the selected partitions. */
@@ -145,10 +145,10 @@ function describeRow({
     ...(note === null ? [] : [NOTES[note]]),
     ...(isBound
       ? [
-          `at most this many records: ${committedOffset === null ? 'there is no commit' : 'these are offsets'}`,
+          `the count is an upper bound: ${committedOffset === null ? 'there is no commit' : 'it counts offsets'}`,
         ]
       : []),
-    ...(abortedCount === undefined ? [] : [`${abortedCount} aborted records more with read_uncommitted`]),
+    ...(abortedCount === undefined ? [] : [`${abortedCount} more aborted records with read_uncommitted`]),
   ]
   return notes.length === 0 ? null : notes.join('; ')
 }

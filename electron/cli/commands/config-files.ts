@@ -197,7 +197,7 @@ export async function confirmAndApply(
     doneCount > 0 &&
     results.length <= MAX_ACTIVITY_ENTRIES &&
     results.every(({ state }) => state !== 'unknown')
-  const undoAdvice = canUndo ? `, or go back with loupe undo --last ${doneCount} on the same connection` : ''
+  const undoAdvice = canUndo ? `, or revert with loupe undo --last ${doneCount} on the same connection` : ''
   terminal.note(`${summary} Apply again to continue${undoAdvice}.`)
   return EXIT_CODES.failed
 }

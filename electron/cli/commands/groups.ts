@@ -77,7 +77,7 @@ const describe = readCommand({
     const { stuckAt, reason = '' } = stats?.verdict ?? {}
     if (stuckAt)
       call.terminal.note(
-        `The group has not got past offset ${stuckAt.offset} of ${stuckAt.topic}-${stuckAt.partition}: ${reason}.`,
+        `The group has not advanced past offset ${stuckAt.offset} of ${stuckAt.topic}-${stuckAt.partition}: ${reason}.`,
       )
     const uncommitted = describeUncommitted(detail.partitions.filter(isUncommitted))
     const leftOver = facts.leftOverTopics

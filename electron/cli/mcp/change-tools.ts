@@ -208,7 +208,7 @@ export async function submitChanges(
           caveats: [
             approximate(
               'risk',
-              `This takes the place of what was staged before, which will not be applied: ${replaced.join(', ')}.`,
+              `This replaces earlier staged changes, which will not be applied: ${replaced.join(', ')}.`,
             ),
           ],
         }),

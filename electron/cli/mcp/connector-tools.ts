@@ -126,7 +126,7 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
             caveats: [
               approximate(
                 'unknown',
-                'The settings are not validated yet. The worker can refuse them when the change is applied.',
+                'The settings are not validated yet. The worker may reject them when the change is applied.',
               ),
             ],
           }

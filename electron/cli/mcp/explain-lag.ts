@@ -55,7 +55,7 @@ function describePartitions(verdicts: readonly PartitionVerdict[]): string[] {
       .slice(0, MAX_NAMED_PARTITIONS)
       .map(
         (row) =>
-          `${row.topic}-${row.partition} (${row.kind === 'stuck' ? 'has not got past ' : ''}offset ${row.nextOffset ?? row.offset ?? 'none'})`,
+          `${row.topic}-${row.partition} (${row.kind === 'stuck' ? 'has not advanced past ' : ''}offset ${row.nextOffset ?? row.offset ?? 'none'})`,
       )
     const reason = first.reason === '' ? '' : `: ${first.reason}`
     const advice =

@@ -218,7 +218,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
         }
         const result = await runSql(target, { text: query, parameters: {}, scope, filesFolder, limits })
         const rows = await target.client.sql.rows({ runId: result.runId, offset: 0 }, target.options)
-        const cut = incomplete('limited', `The result was cut after ${rows.length} rows.`)
+        const cut = incomplete('limited', `The result was truncated after ${rows.length} rows.`)
         const caveats = [...result.caveats, ...(rows.length < result.rowCount ? [cut] : [])]
         const { columns, readRecords: readCount } = result
         return { columns, readRecords: readCount, scope, caveats, rows }

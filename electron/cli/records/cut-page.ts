@@ -31,7 +31,7 @@ export function cutPage(
     index === 0
       ? 'before and between these records'
       : `after the first ${countOf(index, 'record')}, between the others`
-  const message = `This list can have gaps: matches that were not examined can belong ${place}. To get them, repeat the call with nextCursor as cursor. Do not continue from the last record.`
+  const message = `This list may have gaps: matches that were not examined may belong ${place}. To get them, repeat the call with nextCursor as cursor. Do not continue from the last record.`
   return {
     records,
     rest: addRows(rest, sorted.slice(limit), order),

@@ -23,7 +23,7 @@ export function listLimits({
   })
   const isHidden = (subject: ListSubject) => selectCaveats(caveats, subject).length > 0
   const lacksCluster = clusterOperations?.includes('DESCRIBE') === false
-  const doubt = lacksCluster ? ' Loupe can confirm this right only with Describe on the cluster.' : ''
+  const doubt = lacksCluster ? ' Loupe can confirm this permission only with Describe on the cluster.' : ''
   const limits: AccessLimit[] = []
   for (const [operation, right, noun, effect] of [
     ['READ', 'Read', 'records', 'Messages, search and SQL are closed for'],
@@ -40,7 +40,7 @@ export function listLimits({
     limits.push({
       id: 'sizes',
       title: 'Sizes on disk, and the ACLs',
-      effect: 'Sizes show a dash, and Loupe cannot warn of a full disk or a missing controller.',
+      effect: 'Sizes are shown as a dash, and Loupe cannot warn about a full disk or a missing controller.',
       right: onAll('Describe', 'cluster'),
     })
   if (areBrokerConfigsRefused)

@@ -42,7 +42,7 @@ async function listAcls(client: KafkaClient, signal: AbortSignal): Promise<AclLi
     ])
     const acls = kafkaAcls.flatMap((acl) => fromKafkaAcl(acl) ?? [])
     const unknownCount = kafkaAcls.length - acls.length
-    const reason = `ACLs whose type Loupe does not know are left out: ${unknownCount}.`
+    const reason = `ACLs of a type unknown to Loupe are omitted: ${unknownCount}.`
     return {
       state: 'listed',
       acls: sortAcls(acls),

@@ -59,7 +59,7 @@ export function learnRule(given: AuditRule, sample: Sample): LearnedRule {
     return {
       rule: null,
       hasUnexplainedInputs: true,
-      reason: `With ${match}, ${missingCount} of ${countOf(inputs.length, 'input')} gave no output, and no field says why. They are lost, unless it skips them on purpose. In that case, give a condition with --where.`,
+      reason: `With ${match}, ${missingCount} of ${countOf(inputs.length, 'input')} produced no output, and no field explains why. They are lost, unless the application skips them on purpose. In that case, specify a condition with --where.`,
     }
   }
   const found = best.found.filter((count) => count > 0)

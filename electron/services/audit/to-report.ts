@@ -198,7 +198,8 @@ function findDoubts({ total }: AuditRows, { options, query, sums }: Circumstance
   const isIdReused = shared > 0 || query.match.inputColumns.every((name) => name.toLowerCase() === '_key')
   const wrongRule =
     matched === 0 && outputs > 0 && 'could not be paired, and neither could any other. Check the match.'
-  const olderInput = 'may belong to input that is removed, or older than the audit. That can be a replay.'
+  const olderInput =
+    'may belong to input that was removed or is older than the audit. The cause may be a replay.'
   const reasons: [RawOutcome, string | false][] = [
     [
       'no-id',
@@ -245,31 +246,31 @@ function listLimits(
     options.sinceMs === undefined ? 'audit only newer records with --since' : 'choose a later --since'
   return [
     sharedCount > 0 &&
-      `${countOf(sharedCount, 'input')} share their id with another. For these, Loupe compares only the numbers of inputs and outputs. A duplicate can then hide a loss, the listed offsets are guesses, and the order is not checked. Match by something unique.`,
+      `${countOf(sharedCount, 'input')} share their id with another input. For these inputs, Loupe compares only the numbers of inputs and outputs. A duplicate can then hide a loss, the listed offsets are guesses, and the order is not checked. Match by a unique value.`,
     maskedDisorder > 0 &&
       `${countOf(maskedDisorder, 'input')} may be out of order. Masking hides the keys, so Loupe cannot tell. Audit without masking to find out.`,
     uncommittedCount > 0 &&
       `Retention removed up to ${countOf(uncommittedCount, 'input')} that ${options.group} had not committed. They count as unknown.`,
     countPart(inputs, 'removed') > uncommittedCount &&
-      `Retention or compaction removed up to ${countOf(countPart(inputs, 'removed') - uncommittedCount, 'input')}, which Loupe cannot check. Either ${remedy}, or accept that with --allow removed.`,
+      `Retention or compaction removed up to ${countOf(countPart(inputs, 'removed') - uncommittedCount, 'input')}, which Loupe cannot check. Either ${remedy}, or accept this gap with --allow removed.`,
     countPart(outputs, 'removed') > 0 &&
-      `Retention or compaction removed up to ${countOf(countPart(outputs, 'removed'), 'output')}, which can hide duplicates. Either ${remedy}, or accept that with --allow removed.`,
+      `Retention or compaction removed up to ${countOf(countPart(outputs, 'removed'), 'output')}, which can hide duplicates. Either ${remedy}, or accept this gap with --allow removed.`,
     countPart(partitions, 'unread') > 0 &&
       `${countOf(countPart(partitions, 'unread'), 'record')} could not be read. With --since, that happens to a record without a valid timestamp.`,
     countLateOutputs(sums) > 0 &&
-      `${countOf(countLateOutputs(sums), 'output')} from before --since came after newer ones, and too few late inputs explain that. That can be a replay. Choose an earlier --since to see them.`,
+      `${countOf(countLateOutputs(sums), 'output')} from before --since came after newer outputs, and late inputs do not explain all of them. The cause may be a replay. Choose an earlier --since to see them.`,
     countPart(inputs, 'open') > 0 && 'An open transaction hides the newest inputs.',
     countPart(outputs, 'open') > 0 &&
       !circumstances.isOutputHeld &&
-      'An open transaction hides the newest outputs, which can be duplicates.',
+      'An open transaction hides the newest outputs, which may include duplicates.',
     circumstances.isOutputHeld &&
-      'An open transaction hides the newest outputs, so the missing ones are not called lost.',
+      'An open transaction hides the newest outputs, so missing outputs are not reported as lost.',
     committed !== null &&
       inputs.every((each) => offsetOf(committed, each) < 0) &&
-      `The group ${options.group} has no committed offset for the input, so no record is called lost.`,
+      `The group ${options.group} has no committed offset for the input, so no record is reported as lost.`,
     options.group === undefined &&
       counts['not-yet'] > 0 &&
-      'The inputs that are not yet out may be unread or lost. Name the consumer group to find out.',
+      'The inputs without an output may be unread or lost. Specify the consumer group to find out.',
     options.sinceMs !== undefined &&
       counts.lost > 0 &&
       `Outputs whose timestamp is over ${SINCE_MARGIN_MS / MINUTE_MS} minutes before the start were not read.`,

@@ -94,7 +94,7 @@ export class BalancerService implements Service {
           moves: [],
           problems: [
             ...plan.problems,
-            `Loupe cannot empty a broker, because it may hold other topics. ${hidden}`,
+            `Loupe cannot empty a broker, because it may hold topics that you cannot see. ${hidden}`,
           ],
         }
       : {
@@ -174,7 +174,7 @@ export class BalancerService implements Service {
     const problem =
       checked.problems[0] ??
       (stale && `The partition ${nameOf(stale)} has changed since the plan was made.`) ??
-      (refilled && `Broker ${refilled.id} has got more replicas since the plan was made.`)
+      (refilled && `Broker ${refilled.id} has received more replicas since the plan was made.`)
     if (problem !== undefined)
       throw new AppError('invalid-input', `${problem} Nothing was moved. Plan again.`)
     return { folder, clusterId, brokers: checked.brokers }
@@ -212,7 +212,7 @@ export class BalancerService implements Service {
       if (hasEnded || action === 'dismiss')
         throw new AppError(
           'invalid-input',
-          hasEnded ? 'The run has ended.' : 'The run has not ended. Cancel it first.',
+          hasEnded ? 'The run has ended.' : 'The run has not finished. Cancel it first.',
         )
       if (action === 'cancel' && state === 'cancelling')
         return stored.update({ connectionId, skipsDownBrokers: true, rollsBack: false })
@@ -331,7 +331,7 @@ function refuseSecondRun({ value }: StoredRun): void {
   if (value !== null && value.progress.state !== 'done' && value.progress.state !== 'cancelled')
     throw new AppError(
       'already-exists',
-      'The balancer has a run on this cluster. Wait until the run finishes, or cancel it.',
+      'The balancer is already running on this cluster. Wait until the run finishes, or cancel it.',
     )
 }
 

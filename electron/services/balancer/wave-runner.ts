@@ -93,7 +93,7 @@ export class WaveRunner {
     const downId = [...waiting, ...moving].flatMap(addedBy).find((id) => !upIds.has(id))
     if (downId !== undefined) {
       this.#say(
-        `Broker ${downId} is down. The wave goes on when it is back. To do without it, cancel the run and plan again.`,
+        `Broker ${downId} is down. The wave continues when the broker is back. To proceed without the broker, cancel the run and plan again.`,
       )
       return 'wait'
     }
@@ -172,7 +172,7 @@ export class WaveRunner {
         )
         if (names.length > 0)
           messages.push(
-            `Broker ${id} is not empty, because it got ${formatNames(names)} meanwhile. Drain it again.`,
+            `Broker ${id} is not empty, because it received ${formatNames(names)} during the run. Drain it again.`,
           )
       }
     }
@@ -229,7 +229,7 @@ export class WaveRunner {
         `${value === null ? `delete ${name}` : `set ${name}=${value}`} on ${resource.type} ${resource.name}`,
     )
     if (isDenied)
-      return `The connection may not restore the throttles. With the permission AlterConfigs, ${steps.join(', ')}.`
+      return `The connection is not authorized to restore the throttles. With the AlterConfigs permission, ${steps.join(', ')}.`
     return `A broker that is down keeps its throttle. If it comes back, ${steps.join(', ')}.`
   }
 

@@ -10,7 +10,7 @@ import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
 
 const INTERNAL_CONSEQUENCE =
-  'Kafka finds the state of a group or a transaction by this count, so they can lose their offsets and state.'
+  'Kafka uses the partition count to locate groups and transactions, so they may lose their offsets and state.'
 
 export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPartitions' }>> = {
   targetOf: ({ topic }) => `addPartitions/${topic}`,

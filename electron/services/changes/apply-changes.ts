@@ -172,7 +172,7 @@ async function applyGroup(
   const isBlocked = getConfigResource(first.change) !== null && steps.some(({ refusal }) => refusal !== null)
   const findReason = (step: PreparedStep) => {
     if (step.refusal !== null) return step.refusal.reason
-    if (followsFailure(step)) return 'Not sent, because an earlier change of the same object was not applied.'
+    if (followsFailure(step)) return 'Not sent, because an earlier change to the same object was not applied.'
     return isBlocked ? 'Not changed, because another config of the same resource failed.' : null
   }
   const outcomes = new Map<PreparedStep, ChangeOutcome>(

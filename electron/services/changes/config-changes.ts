@@ -111,9 +111,9 @@ async function describeResource(changes: readonly ConfigChange[], context: Chang
       const effect = isStartOnly ? `${config} is stored.` : 'Applies immediately.'
       const risks = [
         isStartOnly && `${config}: ${START_ONLY_NOTE}`,
-        endsCompaction && `Compaction ends for ${objectName}.`,
+        endsCompaction && `${objectName} will no longer be compacted.`,
         effects?.isAssumed?.(config) &&
-          `Loupe cannot read the broker's value for ${config}, and assumes Kafka's default. The real value can have another effect.`,
+          `Loupe cannot read the broker's value for ${config}, and assumes Kafka's default. The actual value may have a different effect.`,
       ]
       return [
         change,

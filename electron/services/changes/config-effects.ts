@@ -106,7 +106,7 @@ export async function readBrokerEffects(
   const unreadText =
     unreadNames.length === 0
       ? ''
-      : ` (Loupe cannot read the configs of ${formatNames(unreadNames)}, and counts them among these)`
+      : ` (Loupe cannot read the configs of ${formatNames(unreadNames)}, and assumes that they are affected)`
   const join = (side: 'before' | 'after') => (config: string) =>
     [...new Set(brokers.flatMap((broker) => broker[side](config) ?? []))].join(' or ') || null
   return {
@@ -121,7 +121,7 @@ export async function readBrokerEffects(
       const topicConfig = inheritedConfigs.find((each) => toBrokerConfig(each) === config)
       const place = brokerId === null ? 'every broker without its own value' : `broker ${brokerId}`
       if (topicConfig === undefined) return place
-      return `${place}, and the topics without their own ${topicConfig}: ${formatNames(topics.filter(({ overrides }) => !overrides.has(topicConfig)).map(({ name }) => name))}${hidden ? ', and those that your user may not see' : ''}${unreadText}`
+      return `${place}, and the topics without their own ${topicConfig}: ${formatNames(topics.filter(({ overrides }) => !overrides.has(topicConfig)).map(({ name }) => name))}${hidden ? ', and those that your user cannot see' : ''}${unreadText}`
     },
   }
 }

@@ -39,10 +39,14 @@ const STATES = {
   RUNNING: {
     action: 'Resume connector',
     path: '/resume',
-    consequence: 'The tasks continue at their offsets.',
+    consequence: 'The tasks resume from their offsets.',
   },
-  PAUSED: { action: 'Pause connector', path: '/pause', consequence: 'The tasks move no records.' },
-  STOPPED: { action: 'Stop connector', path: '/stop', consequence: 'The tasks end. The offsets stay.' },
+  PAUSED: { action: 'Pause connector', path: '/pause', consequence: 'The tasks stop transferring records.' },
+  STOPPED: {
+    action: 'Stop connector',
+    path: '/stop',
+    consequence: 'The tasks shut down. Their offsets are kept.',
+  },
 } as const
 
 interface Definition<Change> {
@@ -180,7 +184,7 @@ export const restartConnector = toHandler<ChangeOf<'restartConnector'>>({
     action: dismissesWarnings ? 'Dismiss warnings and restart' : 'Restart connector',
     property: 'restart',
     after: typeof tasks === 'number' ? `task ${tasks}` : `${tasks} tasks`,
-    consequence: 'The tasks continue at their committed offsets.',
+    consequence: 'The tasks resume from their committed offsets.',
   }),
   request: toRestartRequest,
   read: async (change, { rest }) => {
@@ -220,8 +224,8 @@ export const connectorSnapshot = toHandler<ChangeOf<'connectorSnapshot'>>({
     after: tables?.join(', ') ?? 'none',
     consequence:
       tables === null
-        ? 'The rows that were not read yet get no event.'
-        : 'Each row gets an event, while the stream goes on.',
+        ? 'No events are written for rows that have not been read yet.'
+        : 'An event is written for each row, while streaming continues.',
   }),
   request: ({ connector, tables }) => {
     const path = connectorPath(connector, '/snapshots')
@@ -231,7 +235,7 @@ export const connectorSnapshot = toHandler<ChangeOf<'connectorSnapshot'>>({
     if ((await rest.describeWorker()).isLoupe) return {}
     throw new AppError(
       'unsupported',
-      'A Java worker takes no such request. Send Debezium the signal execute-snapshot.',
+      'A Java worker does not support this request. Send the execute-snapshot signal to Debezium.',
     )
   },
 })
@@ -243,7 +247,7 @@ export const deleteConnector = toHandler<ChangeOf<'deleteConnector'>>({
     after: null,
     consequence: dropsSlot
       ? 'The database discards the changes that the connector has not read.'
-      : 'Its topics and offsets stay.',
+      : 'Its topics and offsets are kept.',
   }),
   request: toDeleteRequest,
   read: async (change, worker) => {
@@ -368,7 +372,7 @@ function toHandler<Change extends ConnectorChange>(definition: Definition<Change
         ? await worker.rest.listNullSettings(change.connector)
         : []
     if (nullNames.length === 0) return values
-    const caveat = `Loupe cannot write null, so these settings lose that value, also in an undo: ${nullNames.join(', ')}.`
+    const caveat = `Loupe cannot write null, so these settings lose their null value, even in an undo: ${nullNames.join(', ')}.`
     return { ...values, caveat }
   }
   const describe = async (change: Change, context: ChangeContext): Promise<ChangeDescription> => {
@@ -405,8 +409,8 @@ async function describeOldOffsets(worker: Worker, config: ConnectorConfig): Prom
     return null // a gateway can pass on only the routes of connectors, and the change does not depend on the response
   })
   if (hasOffsets === null)
-    return 'The worker does not report whether a deleted connector had this name. If so, this connector continues at its offsets.'
-  return hasOffsets ? 'The connector continues at the offsets of the deleted connector with this name.' : ''
+    return 'The worker does not report whether a deleted connector had this name. If so, this connector resumes from the old offsets.'
+  return hasOffsets ? 'The connector resumes from the offsets of the deleted connector with this name.' : ''
 }
 
 /** Connect resets only the offsets of a connector that exists and is stopped, so the connector was created in that state. */

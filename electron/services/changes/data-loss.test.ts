@@ -13,5 +13,5 @@ it('names the groups that can lose records if a broker does not answer', async (
   const client = { metadata: () => Promise.reject(new KafkaError('REQUEST_TIMED_OUT')) }
   const context = { client, isPreview: true, signal: new AbortController().signal }
   const loss = { topic: 'orders', reason: 'age', limit: 1, causes: [] } as const
-  expect(await describeDataLoss([loss], context as never)).toContain('can lose records: billing') // it reads no more
+  expect(await describeDataLoss([loss], context as never)).toContain('may lose records: billing') // it reads no more
 })

@@ -91,7 +91,7 @@ export async function describeDataLoss(losses: readonly DataLoss[], context: Cha
   if (!context.isPreview || context.isDraft === true) return `Deletes ${victims}.`
   const visibleLosses = losses.filter(({ topic }) => topic !== HIDDEN_TOPICS)
   const hiddenText =
-    visibleLosses.length < losses.length ? ' This does not count the topics that your user may not see.' : ''
+    visibleLosses.length < losses.length ? ' This does not include the topics that your user cannot see.' : ''
   const counts = await resultOrErrorMessage(
     'Counting them',
     countRecords(visibleLosses, context),
@@ -99,8 +99,8 @@ export async function describeDataLoss(losses: readonly DataLoss[], context: Cha
   )
   if (typeof counts === 'string')
     return `Deletes ${victims}. ${counts} ${await describeReaders(visibleLosses, context)}${hiddenText}`
-  if (counts.lostCount === 0) return `Deletes no record now, but later ${victims}.${hiddenText}`
-  return `Deletes up to ${counts.lostCount.toLocaleString('en')} of ${counts.totalCount.toLocaleString('en')} records now: ${victims}. Kafka works on whole segments, so some can stay longer.${await describeUnread(counts.byPartition, context)}${hiddenText}`
+  if (counts.lostCount === 0) return `Deletes no records now, but will later delete ${victims}.${hiddenText}`
+  return `Deletes up to ${counts.lostCount.toLocaleString('en')} of ${counts.totalCount.toLocaleString('en')} records now: ${victims}. Kafka processes whole segments, so some records may remain longer.${await describeUnread(counts.byPartition, context)}${hiddenText}`
 }
 
 /** Without the offsets of the deleted records, any group of these topics can lose some. */
@@ -110,7 +110,7 @@ async function describeReaders(losses: readonly DataLoss[], context: ChangeConte
   const groupIds = readers
     .filter(({ offsets }) => offsets.some(({ topic }) => topics.has(topic)))
     .map(({ group }) => group.groupId)
-  const names = groupIds.length === 0 ? [] : [`These groups can lose records: ${formatNames(groupIds)}.`]
+  const names = groupIds.length === 0 ? [] : [`These groups may lose records: ${formatNames(groupIds)}.`]
   return ['Loupe cannot check that all groups have read them.', ...names, ...listMessages(caveats)].join(' ')
 }
 
@@ -147,9 +147,10 @@ async function describeUnread(losses: ReadonlyMap<string, PartitionLoss>, contex
   const uncommittedIds = readers.filter(lacksCommit).map(({ group }) => group.groupId)
   const uncommittedText =
     uncommittedIds.length > 0
-      ? ` Some are in a partition without a commit of ${formatNames(uncommittedIds)}.`
+      ? ` Some are in a partition that has no committed offset for ${formatNames(uncommittedIds)}.`
       : ''
-  const unreadText = groupIds.length > 0 ? ` Some of them are not yet read by ${formatNames(groupIds)}.` : ''
+  const unreadText =
+    groupIds.length > 0 ? ` Some of them have not yet been read by ${formatNames(groupIds)}.` : ''
   return `${unreadText}${uncommittedText}${gapText}`
 }
 

@@ -39,7 +39,7 @@ export const deleteSchema: ChangeHandler<DeleteSchema> = {
         before: null,
         after: null,
         consequence: change.isPermanent
-          ? `Consumers can no longer decode records with this schema.${change.version === null ? ' The registry can also delete the settings of the subject.' : ''}`
+          ? `Consumers can no longer decode records with this schema.${change.version === null ? ' The registry may also delete the settings of the subject.' : ''}`
           : 'Producers can no longer use the schema. Consumers can still decode records with it.',
         isPermanent: change.isPermanent,
         command: curlCommand(context, buildDeleteRequest(change)),

@@ -38,7 +38,7 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
       const use = uses?.get(topic)
       const emptinessProblem =
         onlyIfEmpty && recordCount !== 0
-          ? `Topic ${topic} may have records, so Undo keeps it. Delete the topic if you do not need them.`
+          ? `Topic ${topic} may contain records, so Undo keeps it. Delete the topic if you do not need its records.`
           : null
       return {
         action: 'Delete topic',

@@ -51,10 +51,10 @@ export function describeMoves(
   return [
     skippedCount > 0 && `Skips up to ${countOf(skippedCount, 'record')}.`,
     repeatedCount > 0 && `Reads up to ${countOf(repeatedCount, 'record')} again.`,
-    skippedCount + repeatedCount + unknownCount === 0 && 'Skips no record, and repeats none.',
+    skippedCount + repeatedCount + unknownCount === 0 && 'No records are skipped or repeated.',
     unknownCount > 0 &&
       `Loupe cannot count the skipped or repeated records of ${countOf(unknownCount, 'partition')} without a commit or without readable offsets.`,
-    'The consumers continue at the new offsets.',
+    'The consumers resume from the new offsets.',
   ]
     .filter(Boolean)
     .join(' ')

@@ -24,8 +24,10 @@ export function findConflicts(
     const { leftAs } = change
     if (leftAs === undefined) return null
     const differences = listChangedSettings(connect.resolve(leftAs), connect.resolve(current)).map(
-      (name) => `${name} was left as ${maskValue(leftAs, name)}, and is now ${maskValue(current, name)}`,
+      (name) => `${name} was set to ${maskValue(leftAs, name)}, and is now ${maskValue(current, name)}`,
     )
-    return differences.length === 0 ? conflict : `${objectName} has changed since: ${differences.join('; ')}.`
+    return differences.length === 0
+      ? conflict
+      : `${objectName} has changed since then: ${differences.join('; ')}.`
   })
 }

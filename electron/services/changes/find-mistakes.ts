@@ -32,7 +32,7 @@ export async function findMistakes(context: ChangeContext): Promise<(string | nu
     if (change.type === 'saveConnector') return connectorMistakes[index] ?? null
     if (change.type === 'createAcl') return listAclMistakes(change.acl).join(' ') || null
     if (change.type === 'quota' && change.value !== null && /^user:/i.test(change.entity.user ?? ''))
-      return `A quota names a user without “User:”, so this one limits nobody. Write ${change.entity.user?.slice('User:'.length)}.`
+      return `A quota names a user without “User:”, so this quota applies to no user. Write ${change.entity.user?.slice('User:'.length)}.`
     if (metadata === null) return null
     // The default replication factor is at most the number of brokers.
     if (change.type === 'createTopic')
@@ -63,5 +63,5 @@ function checkMinInSync(
 ): string | null {
   const minCount = readMinInSync(change)
   if (!(minCount > replicaCount)) return null
-  return `${MIN_IN_SYNC} of ${change.topic} would be ${minCount}, but its replication factor is at most ${replicaCount}. Older brokers then refuse every write with acks=all, and newer ones keep fewer copies than you ask for. Lower the value, or add replicas.`
+  return `${MIN_IN_SYNC} of ${change.topic} would be ${minCount}, but its replication factor is at most ${replicaCount}. Older brokers then refuse every write with acks=all, and newer brokers keep fewer copies than you ask for. Lower the value, or add replicas.`
 }

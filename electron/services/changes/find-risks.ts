@@ -51,7 +51,7 @@ export function findRisks(context: ChangeContext, steps: readonly Step[]): Promi
       const principals = ['*', ...own.value].map((name) => `User:${name}`)
       const loser = losers.find((each) => principals.includes(each))
       if (loser !== undefined)
-        return [toRisk(`This takes access from ${loser}, which can lock this connection out.`)]
+        return [toRisk(`This revokes access from ${loser}, which may lock out this connection.`)]
       return [...own.caveats]
     }
     if (change.type === 'setPassword') {
@@ -113,7 +113,7 @@ async function readOwnNames({
     new Map(result?.configs.map(({ name, value }) => [name, value])),
   )
   const usesRules = hasRules && (access.sasl ?? access.tls) !== null
-  const message = `Loupe cannot check whether this takes access from this connection, because ${doubt}.`
+  const message = `Loupe cannot check whether this revokes access from this connection, because ${doubt}.`
   const isUnsure = doubt !== null && (usesRules || names.length === 0)
   return { value: names, caveats: isUnsure ? [advice(message, 'unknown')] : [] }
 }

@@ -157,7 +157,7 @@ async function describeVersions(
     identity: toVersionIdentity(subject, latestVersions),
     undo: { type: 'deleteSchema', subject, version: nextVersion, isPermanent: false },
     ...(alias !== null && {
-      consequence: `${subject} is an alias, so ${alias} gets the new version.${describeAttachments(change)}`,
+      consequence: `${subject} is an alias, so the new version is registered under ${alias}.${describeAttachments(change)}`,
     }),
     problem,
     ...(isChecked && { risk }),

@@ -101,9 +101,7 @@ export async function predictReadOnly(
   // Apicurio does not enforce the mode that it reports.
   if (!isPreview || followsModeChange || client.apicurio !== null) return null
   const mode = await readUnusualMode(client, { subject, inherits: true, signal })
-  return mode?.startsWith('READONLY')
-    ? `${subject} is in the mode ${mode}, so its versions cannot change.`
-    : null
+  return mode?.startsWith('READONLY') ? `${subject} is in ${mode} mode, so its versions cannot change.` : null
 }
 
 /** Returns the subject whose versions the registry changes in place of this one's, or null. */

@@ -152,7 +152,7 @@ async function describeVersions(
   const restored = versions.at(-1) ?? 0
   const caveat =
     latest > restored
-      ? `The schema of version ${restored} becomes the latest of ${subject}, in place of that of version ${latest}.`
+      ? `The schema of version ${restored} becomes the latest schema of ${subject}, instead of version ${latest}.`
       : undefined
   const settings =
     latest === 0 ? await nullIfStatus([403], readSubjectSettings(registry.client, { subject, signal })) : null

@@ -52,7 +52,7 @@ export const role: ChangeHandler<Extract<ClusterChange, { type: 'role' }>> = {
           : findRoleProblem(definition)
       const [before, after] = [current && formatRole(current), definition && formatRole(definition)]
       const isOutdated = change.basedOn !== undefined && before !== change.basedOn && before !== after
-      const conflict = isOutdated ? `The role ${name} has changed meanwhile. Edit it again.` : null
+      const conflict = isOutdated ? `The role ${name} has changed in the meantime. Edit it again.` : null
       if (conflict === null && problem === null) cluster = afterChange(cluster, change, plan)
       return {
         action: `${definition === null ? 'Delete' : current === null ? 'Create' : 'Change'} role`,

@@ -37,7 +37,7 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
         before: null,
         after: change.level,
         consequence: change.isTemporary
-          ? 'Applies while the versions that references need are added.'
+          ? 'Applies while the referenced versions are added.'
           : 'Applies to new versions.',
         isPermanent: false,
         command: settingsCommand(context, change.subject, toLevelStep(change, NO_SETTINGS)),

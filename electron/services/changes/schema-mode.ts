@@ -21,7 +21,7 @@ const CONSEQUENCES: Readonly<Record<RegistryMode, string>> = {
     'Clients specify the schema id when they register a version. The registry does not check the compatibility of new versions.',
 }
 
-const APICURIO_CAVEAT = 'Apicurio can store this mode, and still register and delete versions.'
+const APICURIO_CAVEAT = 'Apicurio may store this mode but still allow versions to be registered and deleted.'
 
 export const schemaMode: ChangeHandler<SchemaMode> = {
   targetOf: ({ subject }) => `schemaMode/${subject ?? ''}`,
@@ -90,7 +90,7 @@ async function predictImport(
   const versions = await registry.versionNumbers(subject, { withDeleted: false, signal })
   return versions.length === 0
     ? null
-    : `${subject} has versions, and only an empty subject can get the mode IMPORT.`
+    : `${subject} has versions, and only an empty subject can be set to IMPORT mode.`
 }
 
 /** Reads the mode of a subject, or of the registry if `subject` is null. Returns null if no mode is set there. */

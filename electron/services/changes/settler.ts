@@ -98,7 +98,7 @@ export class Settler {
     const outcome = judge({ state: 'unknown', reason, doubt: isUnderWay ? 'late' : 'lost' }, reading)
     if (outcome.state === 'unknown' && outcome.doubt !== 'lasting') {
       if (request.kind !== 'change' || !nextTargets.includes(targetOf(request.change))) return false
-      const text = `${reason} It had not been completed when Loupe changed the object again.`
+      const text = `${reason} The change had not completed when Loupe changed the object again.`
       const fields = toOutcomeFields({ ...outcome, reason: text }, null)
       // The next change starts from the same state, so its undo covers both.
       const undo = reading === 'unchanged' ? null : (entry.undo ?? null)

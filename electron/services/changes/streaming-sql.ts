@@ -27,10 +27,10 @@ export const streamingSql: ChangeHandler<SqlChange> = {
       const { sqlName, statement, startAt } = change
       const [verb, consequence] =
         statement === null
-          ? ['Drop', 'Its query ends and loses its state. The topic stays.']
+          ? ['Drop', 'Its query is terminated and loses its state. The topic is kept.']
           : before === null
             ? ['Create', `A query starts at the ${startAt} records.`]
-            : ['Replace', 'A query continues at its offsets.']
+            : ['Replace', 'A query resumes from its offsets.']
       return {
         action: `${verb} SQL object`,
         objectName: sqlName,

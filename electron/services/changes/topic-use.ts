@@ -13,7 +13,7 @@ import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { findTopicOwner, formatOwner } from '../shared/owners/owners.ts'
 
 const MAX_GROUPS = 1_000
-const UNREAD_GROUPS = incomplete('unknown', 'Not all groups can be read.', { subject: 'groups' })
+const UNREAD_GROUPS = incomplete('unknown', 'Some groups could not be read.', { subject: 'groups' })
 
 /** Reads the first `MAX_GROUPS` groups with their offsets. A failure gives no group. */
 export async function readGroups({
@@ -76,7 +76,7 @@ export async function describeTopicUse(
       ]
       const reasons = [
         ...listMessages(groups.caveats),
-        ...(unreadTopics.has(name) ? ['Not all partitions can be read.'] : []),
+        ...(unreadTopics.has(name) ? ['Some partitions could not be read.'] : []),
       ]
       if (signs.length + reasons.length === 0) return []
       return [
@@ -104,7 +104,7 @@ export async function describeOwners(
       if (owner)
         return [[name, `${name} ${owner.isGuess ? 'may belong' : 'belongs'} to ${formatOwner(owner)}.`]]
       return facts === null || facts?.caveats.length
-        ? [[name, 'It may belong to a service that does not answer.']]
+        ? [[name, 'The topic may belong to a service that does not answer.']]
         : []
     }),
   )

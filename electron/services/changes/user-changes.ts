@@ -26,7 +26,7 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
         property: mechanism,
         before: getMechanisms(user).includes(mechanism) ? 'old' : null,
         after: 'new password',
-        consequence: `Clients need this password the next time they connect.${exists ? ' The old one cannot be restored.' : ''}`,
+        consequence: `Clients need this password the next time they connect.${exists ? ' The old password cannot be restored.' : ''}`,
         risk: describeOwnLogin({ user, mechanism }, context),
         isPermanent: exists,
         command: buildUserConfigCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),

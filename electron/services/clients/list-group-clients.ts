@@ -8,7 +8,7 @@ import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'
 
 const MAX_GROUPS = 500
 const REMOTE_GAP =
-  'Kafka names only the members of groups. It does not tell who writes, or the software, settings, rates and errors of a client, so there are no findings and no faults.'
+  'Kafka reports only the members of groups. It does not report producers, or the software, settings, rates and errors of a client, so there are no findings and no faults.'
 
 /** Returns what any Kafka cluster can tell about its applications. */
 export async function listGroupClients(

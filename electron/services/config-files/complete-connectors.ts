@@ -54,7 +54,7 @@ export async function completeConnectors(
   const [choices] = choicesByName.values()
   if (choices !== undefined)
     throw refusal(
-      `Deleted connectors have left offsets for ${formatNames([...choicesByName.keys()].sort())}. A connector that continues at them skips what the deleted connector has already read.`,
+      `Deleted connectors have left offsets for ${formatNames([...choicesByName.keys()].sort())}. A connector that resumes from these offsets skips what the deleted connector has already read.`,
       choices,
     )
   return new Map(entries)

@@ -156,7 +156,7 @@ function refuseSharedPasswords(differences: readonly Difference[], { user }: Clu
     if (otherName === undefined || !names.includes(change.user)) return difference
     return {
       ...subject,
-      problem: `${change.user} would get the password of ${otherName}, because both names give the same variable. Take one user at a time, or use password.valueFrom.secretKeyRef in a file.`,
+      problem: `${change.user} would get the password of ${otherName}, because both names map to the same variable. Apply one user at a time, or use password.valueFrom.secretKeyRef in a file.`,
     }
   })
 }

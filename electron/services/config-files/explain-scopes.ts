@@ -13,7 +13,7 @@ export function explainScopes(scopes: readonly ObjectScope[], states: readonly L
       )
     const serviceTopics = kind === 'topic' ? findMatches((state) => state.serviceTopics) : []
     if (serviceTopics.length > 0)
-      return `Topics that are named like those of a service are left out: ${formatNames(serviceTopics)}.`
+      return `Topics with names that a service uses are left out: ${formatNames(serviceTopics)}.`
     const names = findMatches((state) => [
       ...state[kind].keys(),
       ...(kind === 'topic' ? state.refusedTopics : []),

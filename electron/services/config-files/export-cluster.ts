@@ -33,10 +33,14 @@ export async function exportCluster(
   const caveats = [
     ...(state.hiddenTopics === null ? [] : [state.hiddenTopics]),
     ...describeRefusedTopics(state),
-  ].map((reason) => incomplete('hidden', `This export can lack topics. ${reason}`, { subject: 'topics' }))
+  ].map((reason) =>
+    incomplete('hidden', `This export may be missing topics. ${reason}`, { subject: 'topics' }),
+  )
   if (lacksUsers)
     caveats.push(
-      incomplete('hidden', `This export lacks users, ACLs and roles. ${ACLS_DENIED}`, { subject: 'acls' }),
+      incomplete('hidden', `This export does not include users, ACLs and roles. ${ACLS_DENIED}`, {
+        subject: 'acls',
+      }),
     )
   const referenced =
     state.schema.size === 0
@@ -50,7 +54,7 @@ export async function exportCluster(
   for (const [name, topic] of state.topic)
     if (topic.minReplicationFactor !== undefined)
       warnings.push(
-        `The partitions of ${name} have ${formatReplicas(topic)} replicas. The export has the highest number.`,
+        `The partitions of ${name} have ${formatReplicas(topic)} replicas. The export uses the highest number.`,
       )
   if (state.otherAcls.length > 0)
     warnings.push(`ACLs that a KafkaUser cannot express are left out: ${state.otherAcls.length}.`)

@@ -26,7 +26,7 @@ export function findLockout(
   if (doubt === null || losers.length === 0) return null
   return {
     principal,
-    doubt: `Removing a password or an ACL can lock this connection out. Loupe cannot be sure of its principal (${doubt}).`,
+    doubt: `Removing a password or an ACL may lock out this connection. Loupe cannot reliably determine its principal (${doubt}).`,
   }
 }
 

@@ -22,7 +22,7 @@ export async function findSkippedFiles(paths: readonly string[]): Promise<string
     const text = (await readDiskFiles([name]))[0]?.text ?? ''
     if (!path.basename(name).startsWith('kustomization.'))
       return RESOURCE.test(text)
-        ? `${name} defines resources, but is not read. Name it as a file, or move it away.`
+        ? `${name} defines resources, but is not read. Specify the file explicitly, or move it elsewhere.`
         : null
     for (const [, item = ''] of text.matchAll(OUTER_ITEM)) {
       const target = await fs.realpath(path.join(path.dirname(name), item)).catch(() => item)

@@ -79,7 +79,7 @@ export async function planFiles(
   })
   if (actual.refusedTopics.size > 0)
     return { ...plan, problems: describeRefusedTopics(actual), caveats: listCaveats() }
-  if (actual.hiddenTopics !== null) warnings.push(`Pruning can miss topics. ${actual.hiddenTopics}`)
+  if (actual.hiddenTopics !== null) warnings.push(`Pruning may miss topics. ${actual.hiddenTopics}`)
   const {
     schemas,
     schemaSteps,
@@ -193,7 +193,7 @@ async function previewChanges(
 function refuseKeptPasswords(files: ConfigFiles, actual: ClusterState): string[] {
   return [...files.state.user].flatMap(([name, { mechanisms }]) =>
     mechanisms.length === 0 && actual.user.get(name)?.mechanisms.includes('SCRAM-SHA-512')
-      ? `${files.locate('user', name)}: ${name} has no authentication, but could still log in with its password. To keep the password, add authentication with the type scram-sha-512. To end it, delete the user first.`
+      ? `${files.locate('user', name)}: ${name} has no authentication, but could still log in with its password. To keep the password, add authentication with the type scram-sha-512. To remove the password, delete the user first.`
       : [],
   )
 }

@@ -77,8 +77,8 @@ it.each([
   [secret('data: {password: cMOkc3M=, keystore: /v4=}'), 'päss', null],
   [secret('stringData: {password: x}').repeat(2), 'x', null],
   [secret('stringData: {password: "ENC[AES256_GCM,data:eA==,type:str]"}'), VARIABLE, null],
-  [secret('data: {password: my-secret!}'), VARIABLE, 'not text in base64'],
-  [secret('data: {password: password}'), VARIABLE, 'not text in base64'],
+  [secret('data: {password: my-secret!}'), VARIABLE, 'not base64-encoded text'],
+  [secret('data: {password: password}'), VARIABLE, 'not base64-encoded text'],
   [secret('stringData: {password: x}') + secret('stringData: {password: y}'), VARIABLE, 'Another Secret'],
 ])('takes a password from %j only if it is certain', (text, password, problem) => {
   const { state, problems } = read(SCRAM_USER + text)

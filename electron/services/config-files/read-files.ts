@@ -140,7 +140,7 @@ export class ConfigFiles {
     const texts = { ...secret.data, ...secret.stringData }
     if (Object.values(texts).some((text) => text.startsWith(SOPS_PREFIX))) {
       this.warnings.push(
-        `${place}: Skipped, because the Secret ${name} is encrypted with SOPS. Decrypt it, or give its passwords in variables.`,
+        `${place}: Skipped, because the Secret ${name} is encrypted with SOPS. Decrypt it, or provide its passwords in environment variables.`,
       )
       return
     }
@@ -149,7 +149,7 @@ export class ConfigFiles {
       const entry =
         value === null
           ? {
-              problem: `${place}: The key ${key} of the Secret ${name} is not text in base64. Plain text belongs in stringData.`,
+              problem: `${place}: The key ${key} of the Secret ${name} is not base64-encoded text. Plain text belongs in stringData.`,
             }
           : { value }
       const earlier = this.#secrets.get(`${name}/${key}`)
@@ -158,7 +158,7 @@ export class ConfigFiles {
         earlier === undefined || ('value' in earlier && earlier.value === value)
           ? entry
           : {
-              problem: `${place}: Another Secret ${name} has another value for the key ${key}. Namespaces are ignored.`,
+              problem: `${place}: Another Secret ${name} has a different value for the key ${key}. Namespaces are ignored.`,
             },
       )
     }
@@ -245,7 +245,7 @@ export class ConfigFiles {
     if (version !== undefined) {
       if (compatibility !== null || settings !== null)
         this.problems.push(
-          `${resource.locate(['spec', 'version'])}: A Schema with a version has neither compatibility nor settings, which belong to the subject.`,
+          `${resource.locate(['spec', 'version'])}: A Schema with a version cannot specify compatibility or settings, which belong to the subject.`,
         )
       this.#define('schema', toVersionName({ subject, version }), resource)
       return void this.referencedVersions.push({ subject, version, type, text, references, attachments })

@@ -100,7 +100,7 @@ export async function readReferencedVersions(
       } catch (error) {
         signal.throwIfAborted()
         failures.push(
-          `This export lacks version ${version} of ${subject}, so a reference to it can bind to another schema. ${describeError(error)}`,
+          `This export lacks version ${version} of ${subject}, so a reference to it may resolve to a different schema. ${describeError(error)}`,
         )
       }
     })

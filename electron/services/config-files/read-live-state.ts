@@ -324,7 +324,7 @@ const readSql: Reader = async (cluster, state, isSelected) => {
   if (!(await hasSqlCommandTopic(cluster))) return
   for (const object of listSqlObjects(await services.ksql.catalog({ connectionId }, context))) {
     if (state.sql.has(object.name))
-      state.warnings.push(`A second query that fills ${object.name} is left out. Give it a QUERY_ID.`)
+      state.warnings.push(`A second query that writes to ${object.name} is left out. Give it a QUERY_ID.`)
     else if (isSelected(object.name)) state.sql.set(object.name, object)
   }
 }

@@ -33,7 +33,7 @@ export async function readReplicaCounts(
       return {
         counts,
         warnings: [
-          `The cluster refuses to list reassignments. If ${formatNames(names)} has one, its replication factor is read too high.`,
+          `The cluster refuses to list reassignments. If ${formatNames(names)} is being reassigned, its replication factor appears too high.`,
         ],
       }
     const finalCounts = new Map(

@@ -140,7 +140,7 @@ class SchemaResolver {
     }
     if (match !== null && added.length > 0)
       problems.push(
-        `${place}: The registry has this schema, but lacks an earlier version of ${subject} that a reference needs. Adding that now would make it the latest.`,
+        `${place}: The registry has this schema, but lacks an earlier version of ${subject} that a reference needs. Adding that version now would make it the latest.`,
       )
     else if (match !== null && match.version !== current?.version)
       warnings.push(
@@ -236,7 +236,7 @@ class SchemaResolver {
     return references.flatMap(({ subject, version }) => {
       if (version === undefined || this.#versions.has(toVersionName({ subject, version }))) return []
       return isNew || this.#versions.get(subject)?.version === version
-        ? `The reference to version ${version} of ${subject} binds to whichever schema has this number in this registry. If the files come from another one, export them again.`
+        ? `The reference to version ${version} of ${subject} binds to whichever schema has this number in this registry. If the files come from another registry, export them again.`
         : []
     })
   }

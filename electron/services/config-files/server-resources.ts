@@ -32,7 +32,7 @@ export interface ServerSettings {
 export function readServerSettings(files: ConfigFiles, chosenCount: number | undefined): ServerSettings {
   const listUnused = (place: string, names: readonly string[]) =>
     names.length > 0 &&
-    files.warnings.push(`${place}: Without meaning in a local cluster: ${names.join(', ')}.`)
+    files.warnings.push(`${place}: These settings have no effect in a local cluster: ${names.join(', ')}.`)
   let poolCount = 0
   for (const pool of files.servers.filter(({ kind }) => kind === 'KafkaNodePool')) {
     const { replicas = 0, roles = [], ...others } = files.parse(NodePool, pool)?.spec ?? {}

@@ -105,7 +105,8 @@ export async function exportConfig(call: ConnectCall, draft: ConnectorConfig) {
     ...remaining.map((remark) =>
       toCaveat(remark.level === 'export' ? { ...remark, level: 'warning' } : remark),
     ),
-    added.length > 0 && advice(`To mean the same on Java, the file has ${added.join(', ')}.`, 'differs'),
+    added.length > 0 &&
+      advice(`To behave the same on Java, the file includes ${added.join(', ')}.`, 'differs'),
     removed.length > 0 && advice(`The file leaves out ${removed.join(', ')}, which Java ignores.`, 'differs'),
   ]
   return { config: Object.fromEntries(entries), caveats: caveats.filter((caveat) => caveat !== false) }

@@ -21,7 +21,7 @@ export function summarizeJava(
     ({ level, isAboutJava }) => level === 'warning' && isAboutJava,
   )
   if (remarks.length < 2) return null
-  const reason = `These settings work in Loupe, but have no effect or another effect on Java: ${formatNames(remarks.map(({ setting }) => setting))}.`
+  const reason = `These settings work in Loupe, but have no effect or a different effect on Java: ${formatNames(remarks.map(({ setting }) => setting))}.`
   const { fixed } = toPortableConfig(config, converters, ({ level }) => level === 'warning')
   const settings = Object.fromEntries(fixed.flatMap(({ fix = {} }) => Object.entries(fix)))
   return {

@@ -107,7 +107,7 @@ export async function previewConnector(
       records: records.map((steps) => steps.map((step) => maskStep(step, call.masker))),
       note:
         call.masker !== null && config['transforms']
-          ? `${note ?? ''} Masking is on, so the transforms get masked fields as text.`.trim()
+          ? `${note ?? ''} Masking is on, so the transforms receive masked fields as text.`.trim()
           : note,
       suggestion,
       caveats: warnings.map((text) => approximate('reported', call.connect.hide(text, config))),
@@ -185,7 +185,7 @@ async function simulate(
     records: records.map((steps) =>
       steps.at(-1)?.outcome === 'passed' ? [...steps, ...skippedSteps] : steps,
     ),
-    note: `Simulated by Loupe, without record headers.${assumed.length > 0 ? ' The default converters of the worker are unknown, so Loupe chose ones that fit.' : ''}`,
+    note: `Simulated by Loupe, without record headers.${assumed.length > 0 ? ' The default converters of the worker are unknown, so Loupe chose suitable converters.' : ''}`,
   }
 }
 

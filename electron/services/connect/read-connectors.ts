@@ -186,13 +186,18 @@ function toConnector(
         ? [
             approximate(
               'unknown',
-              'The connector can skip records, and a Java worker does not report how many.',
+              'The connector may skip records, and a Java worker does not report how many.',
             ),
           ]
         : []),
       // A mirror has no task until it finds a topic or a group.
       ...(connectorState === 'RUNNING' && tasks.length === 0 && !config['connector.class']?.includes('Mirror')
-        ? [approximate('unknown', 'The worker reports no task, so the connector may move no records.')]
+        ? [
+            approximate(
+              'unknown',
+              'The worker reports no task, so the connector may not be transferring records.',
+            ),
+          ]
         : []),
     ]),
   }

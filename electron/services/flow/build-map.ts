@@ -155,7 +155,8 @@ class Graph {
   }
 
   #topicId(name: string): string {
-    const text = 'The cluster does not list this topic. It does not exist, or you may not describe it.'
+    const text =
+      'The cluster does not list this topic. It does not exist, or you are not authorized to describe it.'
     const problem = { tone: 'notice', label: 'Missing or hidden', text } as const
     return this.add({ kind: 'topic', name, detail: 'Topic', isMissing: true, problem }).id
   }

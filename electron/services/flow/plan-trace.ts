@@ -75,7 +75,7 @@ async function planPartitions(
     topics.map((topic) => {
       const problem = metadata.topics.has(topic)
         ? null
-        : 'The topic does not exist, or you may not describe it.'
+        : 'The topic does not exist, or you are not authorized to describe it.'
       const topicId = metadata.topics.get(topic)?.topicId ?? null
       return [
         topic,

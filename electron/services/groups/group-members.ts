@@ -46,7 +46,7 @@ export function createGroupMembers(access: ClusterAccess, clock: Clock): Service
   const find = (connectionId: string, memberKey: string) => {
     const member = members.get(memberKey)
     if (member?.input.connectionId === connectionId) return member
-    throw new AppError('not-found', 'The command is no member of the group.')
+    throw new AppError('not-found', 'The command is not a member of the group.')
   }
   const leave = async (member: Member) => {
     if (!members.delete(member.key)) return
@@ -185,7 +185,9 @@ async function findStarts(
   const caveats: Caveat[] = []
   if (partitions.length === 0)
     caveats.push(
-      advice(`The other members of ${input.groupId} have all partitions, so this command gets no records.`),
+      advice(
+        `The other members of ${input.groupId} own all partitions, so this command receives no records.`,
+      ),
     )
   const starts = partitions.map(({ committed, ...place }, index) => {
     const { start, end } = logs[index] ?? {}

@@ -155,7 +155,7 @@ export async function findUnchecked(client: ClusterView, signal: AbortSignal): P
     caveats.push(
       incomplete(
         'hidden',
-        'Disks were not checked: The user of this connection needs the operation Describe on the cluster.',
+        'Disks were not checked: The user of this connection needs the Describe permission on the cluster.',
         { subject: 'sizes' },
       ),
     )

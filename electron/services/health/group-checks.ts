@@ -86,7 +86,7 @@ export async function findGroupProblems(client: GroupReader, signal: AbortSignal
       add(groupId, {
         tone: 'notice',
         title: `${groupId} can lose dead letters`,
-        reason: `The topic ${name} is compacted. It refuses records without a key, and keeps only the last one of each key.`,
+        reason: `The topic ${name} is compacted. It rejects records without a key, and keeps only the latest record of each key.`,
       })
   }
   return { items: problems, caveats: mergeCaveats(caveats) }

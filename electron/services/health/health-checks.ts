@@ -209,7 +209,7 @@ async function checkDeadLetters(call: CheckCall): Promise<CheckResult> {
         : {
             id: `dead-letters-${topic}`,
             tone: 'notice',
-            title: `${topic} gets dead letters`,
+            title: `${topic} is receiving dead letters`,
             reason: `${formatRate(rate)} in the last ${minutes > 1 ? `${minutes} minutes` : 'minute'}`,
             destination: { page: 'deadLetters', topic },
           }
@@ -248,7 +248,7 @@ async function checkMoves({ readBalanceRun, connectionId, signal }: CheckCall): 
             {
               id: 'move',
               tone: 'notice',
-              title: 'A move of replicas has stalled',
+              title: 'A reassignment has stalled',
               reason,
               destination: { page: 'balancer' },
             },

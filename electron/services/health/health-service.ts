@@ -19,7 +19,7 @@ import {
 
 const MAX_AGE_MS = 4_000
 const NO_SAMPLES_NOTE =
-  'Alerts, dead letters and remote tiers were not checked, because only the running app samples them, for the connections that it shows or keeps a history of.'
+  'Alerts, dead letters and remote tiers were not checked, because only the running app samples them, and only for connections that it shows or records history for.'
 
 interface HealthDependencies extends HealthSources {
   /** Aborts when the app stops. */

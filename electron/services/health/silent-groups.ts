@@ -24,7 +24,9 @@ export async function findSilentGroups(
     const lag = formatFigure(withDoubt(entry.lag, 'atLeast', explainLoggedLag(entry)))
     const otherCount = behind.length - MAX_LISTED_GROUPS
     const others =
-      index === MAX_LISTED_GROUPS - 1 && otherCount > 0 ? ` Further such groups with lag: ${otherCount}.` : ''
+      index === MAX_LISTED_GROUPS - 1 && otherCount > 0
+        ? ` Other lagging groups with unknown members: ${otherCount}.`
+        : ''
     return {
       id: `silent-${groupId}`,
       tone: 'notice',

@@ -260,21 +260,21 @@ function toDelay(
   if (isAhead)
     return minSeconds < BEHIND_SECONDS
       ? unknownFigure(
-          'The timestamp of the next record is in the future, and the samples do not tell its age yet.',
+          'The timestamp of the next record is in the future, and the samples do not show its age yet.',
           nowMs,
         )
       : figure(
           'atLeast',
           minSeconds,
-          'The timestamp of the next record is in the future, and it is older than the samples.',
+          'The timestamp of the next record is in the future, and the record is older than the samples.',
         )
   // The offset that the samples have seen wait can be a marker, and this time is interpolated.
   if (stampSeconds !== null && time?.offset === undefined)
     return figure('estimate', minSeconds, 'Estimated from the sampled offsets.')
   if (time?.isBound && committedOffset !== null) {
-    const reason = 'The next record was not read, so this comes from looking up offsets by time.'
+    const reason = 'The next record was not read, so this value is based on an offset lookup by timestamp.'
     return figure('atLeast', Math.max(readSeconds ?? 0, minSeconds), reason)
   }
-  const reason = 'The timestamp of the next record was not read, and the samples do not tell its age yet.'
+  const reason = 'The timestamp of the next record was not read, and the samples do not show its age yet.'
   return minSeconds === 0 ? unknownFigure(reason, nowMs) : figure('atLeast', minSeconds, reason)
 }

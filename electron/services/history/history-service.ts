@@ -301,8 +301,8 @@ function withCaveats(groups: GroupStats[], caveats: readonly Caveat[] = []) {
   const ids = groups.flatMap(({ groupId, isPastUnread }) => (isPastUnread ? groupId : []))
   if (ids.length === 0) return { groups, caveats }
   const names = ids.length > MAX_NAMED_GROUPS ? `${ids.length} groups` : ids.join(', ')
-  const hint = groups.length > 1 ? ' Describing a single group reads more of its past.' : ''
-  const message = `Loupe has not read the recent past of ${names}, because of a limit or a failed read, so a crash loop or a hang can be missed.${hint}`
+  const hint = groups.length > 1 ? ' Describing a single group reads more of its history.' : ''
+  const message = `Loupe has not read the recent history of ${names}, because of a limit or a failed read, so it may miss a crash loop or a hanging consumer.${hint}`
   return { groups, caveats: [...caveats, approximate('limited', message)] }
 }
 

@@ -27,7 +27,7 @@ const BAR_COUNT = 25
 const POLL_REQUESTS_PER_MINUTE = 20
 const MAX_REMEMBERED_PARTITIONS = 5_000
 
-const WAITING = 'Not read yet, to keep the requests to this cluster low.'
+const WAITING = 'Not read yet, to limit the requests to this cluster.'
 const IN_THE_FUTURE =
   'A record has a timestamp in the future, so Kafka cannot find the records after it by time.'
 

@@ -131,7 +131,7 @@ export async function createPayloadReader(
 }
 
 function noteUnknownFields(codec: SchemaCodec, bytes: Buffer): Pick<Payload, 'caveats'> {
-  const message = 'The bytes have fields that the schema lacks. They are not shown.'
+  const message = 'The bytes contain fields that the schema does not define. These fields are not shown.'
   return codec.hasUnknownFields?.(bytes) ? { caveats: [incomplete('undecoded', message)] } : {}
 }
 

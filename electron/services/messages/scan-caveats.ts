@@ -13,10 +13,10 @@ import { TRUNCATED_ERROR } from './topic-cursors.ts'
 export type ScanProgress = Omit<Extract<ScanEvent, { type: 'progress' }>, 'caveats'>
 
 const MASKED_MESSAGE =
-  'The conditions saw some records with masked values. They cannot match a value that masking hides.'
+  'The conditions were applied to some records with masked values. A condition cannot match a value that masking hides.'
 
 const COMPARED_MASK_MESSAGE =
-  'Some of these records have masked values. A condition on such a value has compared the mask, so it can be true by mistake.'
+  'Some of these records have masked values. A condition on such a value was applied to the mask, so it may have matched by mistake.'
 
 export function listScanCaveats(
   input: ScanInput,
@@ -66,7 +66,7 @@ export function listScanCaveats(
     caveats.push(
       incomplete(
         'sampled',
-        `The tail has skipped up to ${countOf(skippedOffsets, 'record')} to stay at the newest ones.`,
+        `The tail has skipped up to ${countOf(skippedOffsets, 'record')} to keep up with the newest records.`,
       ),
     )
   if (unreadableTime !== undefined)
@@ -105,8 +105,8 @@ function describeTruncations(
   )
   const effect =
     rewound.length > 0
-      ? `Reading continues at ${places}. Records that were shown from there on may no longer exist, or can come again.`
-      : `Records of ${cut.length === 1 ? 'partition' : 'partitions'} ${formatNames(cut.map(String))} can be missing, or no longer exist.`
+      ? `Reading continues at ${places}. Records that were shown from there on may no longer exist, or may appear again.`
+      : `Records of ${cut.length === 1 ? 'partition' : 'partitions'} ${formatNames(cut.map(String))} may be missing, or may no longer exist.`
   return [incomplete('truncated', `${start} ${effect}`)]
 }
 

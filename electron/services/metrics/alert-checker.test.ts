@@ -88,7 +88,7 @@ it('names the record of a stuck group, and does not resolve its alert while the 
   }
   expect(check({ kind: 'slow' }, 299)).toEqual([])
   expect(check({ kind: 'stuck', stuckAt: { topic: 'orders', partition: 2, offset: 7 } }, 600)).toEqual([
-    'Far, billing: has not got past offset 7 of orders-2',
+    'Far, billing: has not advanced past offset 7 of orders-2',
     'Far, billing: 10 min',
   ])
   expect(check({ kind: 'unknown' }, null)).toEqual([])

@@ -29,7 +29,7 @@ export function toVerdictSamples(groups: readonly GroupStats[]): Sample[] {
         item,
         value: kind === 'stuck' ? 1 : 0,
         detail: stuckAt
-          ? `has not got past offset ${stuckAt.offset} of ${stuckAt.topic}-${stuckAt.partition}`
+          ? `has not advanced past offset ${stuckAt.offset} of ${stuckAt.topic}-${stuckAt.partition}`
           : VERDICT_LABELS[kind].toLowerCase(),
       })
     return samples

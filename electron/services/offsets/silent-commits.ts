@@ -57,14 +57,14 @@ export class SilentCommits {
       return [
         approximate(
           'risk',
-          'The group has no members, but its offsets have moved in the last minute. A consumer that assigns partitions itself is running. Stop it first, or it overwrites the reset.',
+          'The group has no members, but its offsets have moved in the last minute. A consumer that assigns partitions itself is running. Stop that consumer first, or it will overwrite the reset.',
         ),
       ]
     return offsetsText === null || hasHadMembers !== false
       ? []
       : [
           advice(
-            'The group is empty, and has never had a member. If a consumer without membership uses it, such as Flink, stop that first.',
+            'The group is empty, and has never had a member. If a consumer without membership uses it, such as Flink, stop that consumer first.',
             'risk',
           ),
         ]

@@ -5,6 +5,6 @@ import type { TopicRules } from '../shared/payloads/topic-rules.ts'
 export function listTimestampCaveats(rules: TopicRules, timestampMs: Int64 | null | undefined): Caveat[] {
   if (timestampMs === null || timestampMs === undefined || !rules.usesAppendTime) return []
   return [
-    advice('The topic has LogAppendTime, so the broker replaces the timestamp with its own.', 'ignored'),
+    advice('The topic uses LogAppendTime, so the broker replaces the timestamp with its own.', 'ignored'),
   ]
 }

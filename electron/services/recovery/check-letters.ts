@@ -263,7 +263,7 @@ function describeFindings(
       ({ count, places }) =>
         approximate(
           'unknown',
-          `The newer record of ${count} has only a placeholder for a large value (${places}). Without the letter, a sink can lack that value. Take a snapshot of these rows.`,
+          `The newer record of ${count} contains only a placeholder for a large value (${places}). Without the letter, a sink may be missing that value. Take a snapshot of these rows.`,
         ),
     ),
     ...describe(
@@ -271,13 +271,13 @@ function describeFindings(
       ({ count, places }) =>
         approximate(
           'unknown',
-          `Loupe could not check whether the tombstone after ${count} belongs to it, because it lacks the schema (${places}). A deletion is not outdated by its own tombstone.`,
+          `Loupe could not check whether the tombstone after ${count} belongs to it, because the schema is not available (${places}). A deletion is not outdated by its own tombstone.`,
         ),
     ),
     ...describe(isFollowed('unknown'), (names) =>
       approximate(
         'unknown',
-        `${hasNewer(names)} Loupe could not check whether they are change events or the topic is compacted, in which case sending overwrites the newer state.`,
+        `${hasNewer(names)} Loupe could not check whether they are change events or the topic is compacted, in which case sending the letters overwrites the newer state.`,
       ),
     ),
     ...describe(
@@ -286,7 +286,7 @@ function describeFindings(
     ),
     ...describe(isFollowed('event'), (names) =>
       advice(
-        `${hasNewer(names)} That is normal for events. If a record is the state of its key, sending overwrites the newer state.`,
+        `${hasNewer(names)} That is normal for events. If a record represents the state of its key, sending the letter overwrites the newer state.`,
       ),
     ),
     ...describe(
@@ -305,6 +305,6 @@ function nameLetters(findings: readonly Finding[]) {
     count: countOf(findings.length, 'letter'),
     topics: formatNames(findings.map(({ topic }) => topic)),
     places: `${findings.length === 1 ? 'letter' : 'letters'} ${places}`,
-    gap: first?.type === 'unknown' ? first.gap : 'The topic no longer has the original.',
+    gap: first?.type === 'unknown' ? first.gap : 'The topic no longer contains the original record.',
   }
 }

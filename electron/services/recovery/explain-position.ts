@@ -89,7 +89,7 @@ async function read(
     if (event.type === 'progress' && gap !== null) break
     for (const row of event.type === 'records' ? event.records : []) {
       if (sizeBytes >= maxBytes) {
-        gap = `Only ${previews.length} records were read, because they have ${formatBytes(maxBytes)}.`
+        gap = `Loupe stopped after ${previews.length} records because it reached the ${formatBytes(maxBytes)} limit.`
         break
       }
       sizeBytes += row.sizeBytes

@@ -85,7 +85,11 @@ export class LetterFitter {
       (fitter.rules.isExpired(Number(timestampMs)) && !allow.includes('expired')) ||
       fitter.rules.findRejection(true, Number(timestampMs)) !== null
     if (!isLost) return { ...record, timestampMs }
-    fitter.report(advice(`A letter gets the current time if ${topic} would not keep it with its timestamp.`))
+    fitter.report(
+      advice(
+        `A letter is written with the current time if ${topic} would not keep it with its original timestamp.`,
+      ),
+    )
     return record
   }
 

@@ -73,7 +73,7 @@ export function outlineRecord(row: HeaderRow): Outline {
   return {
     sizeBytes,
     kind: value.kind,
-    undecoded: reason === undefined ? null : `The ${part} does not decode. ${reason}`,
+    undecoded: reason === undefined ? null : `The ${part} cannot be decoded. ${reason}`,
     traits: listRecordTraits(row),
     ...outlineFields(row),
     isTombstone: value.kind === 'null' && key.kind !== 'null',

@@ -40,7 +40,7 @@ export function recheckPlan({ changes, gaps, places, needsCheck }: Recheck, choi
 
 /** Describes the records that came between the last search and the end of a write. `arrivals` are those of the sent letters. */
 export function describeRace(arrivals: readonly Arrival[], gaps: readonly string[]): Caveat[] {
-  const advise = 'A consumer can have read that record before the letter. Check the state of these keys.'
+  const advise = 'A consumer may have read that record before the letter. Check the state of these keys.'
   return [
     arrivals.length === 0
       ? []
@@ -55,7 +55,7 @@ function describeArrivals(when: string, arrivals: readonly Arrival[]): string {
     ({ letter, topic, record }) =>
       `${topic} ${record.partition}:${record.offset} for the letter ${letter.partition}:${letter.offset}`,
   )
-  return `${when}, the key of ${countOf(letterCount, 'letter')} has got a newer record (${formatNames(places)}).`
+  return `${when}, the key of ${countOf(letterCount, 'letter')} has received a newer record (${formatNames(places)}).`
 }
 
 function describeGaps(when: string, gaps: readonly string[]): string {

@@ -13,7 +13,7 @@ const UNMATCHED = {
   version: null,
   position: null,
   isAboutSubject: true,
-  message: 'The file matches no subject, so it was compared with nothing.',
+  message: 'The file matches no subject, so there is no version to compare it with.',
 }
 
 interface LatestVersion extends Pick<SchemaText, 'type' | 'text'> {

@@ -253,7 +253,7 @@ async function checkDraft(
       ...(novelty === null ? [] : [novelty.caveat]),
       ...flaws.slice(0, MAX_PROBLEMS_PER_LEVEL).map((flaw) => approximate('risk', flaw)),
       ...(inheritedVersion
-        ? [advice(`The schema gets the references of version ${inheritedVersion}.`, 'assumed')]
+        ? [advice(`The schema inherits the references of version ${inheritedVersion}.`, 'assumed')]
         : []),
       ...(respelledVersion
         ? [
@@ -329,7 +329,7 @@ async function describeNewSubject(
     [name, parseSubject(name).name].some((each) => [subject, `${subject}-value`].includes(each)),
   )
   const meant = complete ?? (isTypo ? nearest : null)
-  const message = `The subject ${subject} is new, so the schema was compared with nothing.`
+  const message = `The subject ${subject} is new, so there is no earlier version to compare with.`
   if (meant === null) return { caveat: advice(message), isMistyped: false }
   // Related subjects differ in a number or in two letters, as `orders-v2` and `orders-eu` do.
   const [letters = '', meantLetters = ''] = [subject, meant].map((name) => name.replaceAll(/\d/g, ''))

@@ -57,7 +57,7 @@ export async function readUsage(subject: string, options: UsageOptions): Promise
       ...own.versionsByIdOrGuid,
     ]),
   })
-  const limit = `More than ${MAX_IMPORTERS} versions import this subject, so topics and groups can be missing.`
+  const limit = `More than ${MAX_IMPORTERS} versions import this subject, so topics and groups may be missing.`
   const caveats = [
     ...lagging.caveats,
     ...(importers.length > MAX_IMPORTERS ? [incomplete('limited', limit)] : []),

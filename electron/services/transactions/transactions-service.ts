@@ -52,7 +52,7 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
           caveats.push(
             incomplete(
               'hidden',
-              `The producers of ${plural(refusedCount, 'partition')} are unknown, because your user may not read their topics.`,
+              `The producers of ${plural(refusedCount, 'partition')} are unknown, because your user is not authorized to read their topics.`,
               SUBJECT,
             ),
           )

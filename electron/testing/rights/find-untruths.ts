@@ -10,7 +10,7 @@ type Fields = Readonly<Record<string, unknown>>
 
 /** Words that name a missing right or API, or say that Loupe has not looked. */
 const ADMISSION =
-  /authoriz|does not support|not checked|could not (check|read)|not all \w+ can be read|needs the (operation|\w+ permission)|^"denied"$|Unknown producers/i
+  /authoriz|does not support|not checked|could not (check|read)|some \w+ could not be read|needs the (operation|\w+ permission)|^"denied"$|Unknown producers/i
 /** Fields in which a result speaks about itself. */
 const REMARKS = new Set([
   'error',

@@ -41,7 +41,7 @@ export function trendText(
   const { stuckAt, cause } = stats?.verdict ?? {}
   if (cause === 'transaction') return 'Stuck: the next record is in an open transaction'
   if (stuckAt)
-    return `Has not got past offset ${stuckAt.offset} in partition ${stuckAt.partition} of ${stuckAt.topic}`
+    return `Has not advanced past offset ${stuckAt.offset} in partition ${stuckAt.partition} of ${stuckAt.topic}`
   if (stats?.verdict.kind === 'stuck') return `Stuck, ${stats.verdict.reason}`
   if (members.length === 0 && stats?.readPerSecond)
     return ['Commits without members', forecastText(stats.forecast)].filter(Boolean).join(', ')

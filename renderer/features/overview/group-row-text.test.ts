@@ -23,7 +23,7 @@ it.each<[Partial<GroupStats>, string]>([
   [{ lag: unknownFigure('', 0), delay: unknownFigure('', 0) }, 'Its lag is unknown. Has no members.'],
   [
     { memberCount: 1, verdict: { ...STOPPED.verdict, kind: 'stuck', reason: 'it restarts', stuckAt } },
-    'Has not got past offset 95 in partition 7 of orders, 2 h delay. It restarts.',
+    'Has not advanced past offset 95 in partition 7 of orders, 2 h delay. It restarts.',
   ],
 ])('describes a group with %j', (stats, text) => {
   expect(

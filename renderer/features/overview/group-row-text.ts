@@ -21,7 +21,7 @@ export function describeGroupRow(
   const hasStopped = memberCount === 0 && stoppedAtMs !== undefined
   // Only a partition without a commit gives an upper bound.
   const position = stuckAt
-    ? `has not got past offset ${stuckAt.offset} in partition ${stuckAt.partition} of ${stuckAt.topic}${delayText}`
+    ? `has not advanced past offset ${stuckAt.offset} in partition ${stuckAt.partition} of ${stuckAt.topic}${delayText}`
     : delay.kind === 'atMost' && uncommittedText !== undefined
       ? uncommittedText.replace(/\.$/, '')
       : lag.kind === 'unknown'

@@ -20,7 +20,7 @@ export function listWriteRisks(
       count < minCount
         ? 'Lower it first, or writes with acks=all may fail'
         : 'Writes will fail while one of its brokers is down'
-    return `${topic} gets a replication factor of ${count}, and has min.insync.replicas ${minCount}. ${effect}.`
+    return `${topic} will have a replication factor of ${count}, and its min.insync.replicas is ${minCount}. ${effect}.`
   })
   if (risks.length > notes.length)
     notes.push(

@@ -234,7 +234,7 @@ it('warns first about the partition with the fewest replicas, and counts the top
     { topic: 'mixed', to: [1, 2, 3] },
   ]
   const notes = listWriteRisks(moves, new Map(moves.map(({ topic }) => [topic, 2])))
-  expect(notes[0]).toContain('mixed gets a replication factor of 1')
+  expect(notes[0]).toContain('mixed will have a replication factor of 1')
   expect(notes.at(-1)).toContain('2 other topics')
 })
 

@@ -84,7 +84,7 @@ function describePartialSizes(partitionCount: number, loads: readonly BrokerLoad
   if (partitionCount === 0) return []
   const brokerIds = loads.filter(({ isSizePartial }) => isSizePartial).map(({ id }) => id)
   const names = `${brokerIds.length === 1 ? 'broker' : 'brokers'} ${formatNames(brokerIds.map(String))}`
-  const message = `The size of ${countOf(partitionCount, 'partition')} without a leader is unknown, so ${names} can hold more data than the plan shows.`
+  const message = `The size of ${countOf(partitionCount, 'partition')} without a leader is unknown, so ${names} may hold more data than the plan shows.`
   const downIds = loads.filter(({ isSizePartial, isUp }) => isSizePartial && !isUp).map(({ id }) => id)
   return [approximate('unreadable', message, { subject: 'sizes', brokerIds: downIds })]
 }
@@ -212,7 +212,7 @@ function listNotes(
   const heldCount = partitions.filter(({ isSelected, isMovable }) => isSelected && !isMovable).length
   const downIds = brokers.filter(({ isUp, isDrained }) => !isUp && !isDrained).map(({ id }) => id)
   return [
-    ...downIds.map((id) => `Broker ${id} is down, so it receives nothing.`),
+    ...downIds.map((id) => `Broker ${id} is down, so it receives no replicas.`),
     ...(task.type === 'balance' && heldCount > 0
       ? [
           `Partitions that are kept in place, are being reassigned or have a broker that is down do not move: ${heldCount}.`,

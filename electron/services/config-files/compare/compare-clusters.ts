@@ -55,7 +55,7 @@ export async function compareClusters(
       return {
         ...difference,
         change: null,
-        note: `It stays, because the connection logs in as ${lockout.principal}.`,
+        note: `It is kept, because the connection logs in as ${lockout.principal}.`,
       }
     if (lockout !== null) {
       if (lockout.doubt !== null) caveats.push(advice(lockout.doubt, 'unknown'))
@@ -67,10 +67,10 @@ export async function compareClusters(
       return {
         ...difference,
         change: null,
-        note: `It stays, because it belongs to ${kept.owners.get(change)}.`,
+        note: `It is kept, because it belongs to ${kept.owners.get(change)}.`,
       }
     if (change !== null && kept.caveats.length > 0 && getPrunedTopic(change) !== null)
-      return { ...difference, change: null, note: 'It stays, because its owner is not known.' }
+      return { ...difference, change: null, note: 'It is kept, because its owner is not known.' }
     if (change?.type === 'topicConfig' && change.config === 'min.insync.replicas') {
       const topic = target.topic.get(name)
       const risk = topic && findMinInSyncRisk(topic, change.value)

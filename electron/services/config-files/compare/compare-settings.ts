@@ -41,7 +41,9 @@ export async function compareSettings(clusters: Sides<LiveCluster>): Promise<Com
   const { differences, oneSidedCount } = diffBrokerConfigs({ source, target })
   result.differences.push(...differences)
   if (oneSidedCount > 0)
-    result.caveats.push(advice(`Broker configs that only one side reports are left out: ${oneSidedCount}.`))
+    result.caveats.push(
+      advice(`Broker configs that only one cluster reports are left out: ${oneSidedCount}.`),
+    )
   return result
 }
 
@@ -84,7 +86,7 @@ function diffBrokerConfig(
     ? isDynamic
       ? null
       : 'Change it in server.properties.'
-    : 'The brokers of the source differ.'
+    : 'The source brokers have different values.'
   const toRow = (brokerId: number | null, current: string): ClusterDifference => ({
     kind: 'broker',
     name: brokerId === null ? 'brokers' : `broker ${brokerId}`,
@@ -114,7 +116,7 @@ async function compareLevels(
       try {
         const call = { subject: null, signal: cluster.context.signal }
         const settings = await nullIfStatus([403], readSubjectSettings(openRegistry(cluster).client, call))
-        if (settings === null) caveats.push(advice(`${prefix} The connection may not read it.`))
+        if (settings === null) caveats.push(advice(`${prefix} The connection is not authorized to read it.`))
         return settings && { level: settings.level ?? 'BACKWARD', others: formatDefaults(settings.others) }
       } catch (error) {
         cluster.context.signal.throwIfAborted()

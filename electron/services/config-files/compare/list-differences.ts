@@ -51,7 +51,7 @@ export function listDifferences(states: Sides<LiveState>): ClusterDifference[] {
         'problem' in difference
           ? difference.problem
           : 'manualStep' in difference
-            ? 'The balancer changes a replication factor.'
+            ? 'Use the balancer to change the replication factor.'
             : null,
     }
   })
@@ -80,7 +80,7 @@ function diffExtraPasswords({ source, target }: Sides<LiveState>): Difference[] 
       kind: 'user',
       name,
       path: ['mechanisms', mechanism],
-      problem: 'A staged change deletes all passwords of a user. Delete this one with kafka-configs.',
+      problem: 'A staged change deletes all passwords of a user. Delete this password with kafka-configs.',
     }))
   })
 }

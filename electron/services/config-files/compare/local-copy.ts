@@ -239,7 +239,7 @@ async function copyRecords(
   const offsetCount = await countOffsets(sourceId, 'readUncommitted')
   if (offsetCount === 0) return 0
   if ((await countOffsets(connectionId, 'readUncommitted')) > 0) {
-    notes.push('Local topics that already had records got none.')
+    notes.push('No records were copied to local topics that already contained records.')
     return 0
   }
   // If there is something to copy, the copy itself reports an open transaction.
@@ -265,7 +265,9 @@ async function copyRecords(
     // The source has the same limit of its size, so it keeps no more than the copy does.
     const isTooOld = choices.some(({ option }) => option === 'timestamps')
     if (isTooOld)
-      notes.push(`The records of ${topic} are older than its retention, so they have the current time.`)
+      notes.push(
+        `The records of ${topic} are older than its retention, so their timestamps are set to the current time.`,
+      )
     return start({
       allow: [...(spec.allow ?? []), 'expired'],
       target: { ...target, timestamps: isTooOld ? 'now' : 'keep' },

@@ -92,7 +92,8 @@ export async function readBoth(
     for (const name of [...hiddenNames, ...state.refusedTopics]) unreadTopics.add(name)
     if (state.hiddenTopics !== null) notes.push(`${nameOf(cluster)}: ${state.hiddenTopics}`)
     const refusals = describeRefusedTopics(state)
-    if (hiddenNames.length > 0) refusals.unshift(`Your user may not describe ${formatNames(hiddenNames)}.`)
+    if (hiddenNames.length > 0)
+      refusals.unshift(`Your user is not authorized to describe ${formatNames(hiddenNames)}.`)
     // These topics are known to exist, so a comparison without them has failed.
     for (const text of refusals)
       caveats.push(
@@ -144,7 +145,7 @@ async function explainMissingSql(both: readonly LiveCluster[]): Promise<string[]
   const names = both.filter(({ kinds }) => !kinds.includes('sql')).map(nameOf)
   if (names.length === 0 || !(await Promise.all(both.map(hasSqlCommandTopic))).includes(true)) return []
   return [
-    `${NOUNS.sql} are left out, because streaming SQL is not running on ${names.join(' and ')}. Open Streams there, or give the command --only 'sql:*'.`,
+    `${NOUNS.sql} are left out, because streaming SQL is not running on ${names.join(' and ')}. Open Streams there, or pass --only 'sql:*'.`,
   ]
 }
 

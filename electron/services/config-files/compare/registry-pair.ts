@@ -158,7 +158,7 @@ export class RegistryPair {
     if (ownVersions.length > keptCount || missingVersions[0] !== versions[keptCount])
       throw new AppError(
         'already-exists',
-        `The local subject ${subject} has other versions, and stays as it is.`,
+        `The local subject ${subject} has different versions, and is not changed.`,
       )
     const original = await this.#source.settings(subject)
     const wanted =

@@ -59,7 +59,7 @@ export function splitDifference(difference: ClusterDifference, target: ClusterSt
     {
       ...difference,
       change: { ...change, createAs: 'STOPPED' },
-      note: 'It is created stopped. Its settings may point to the systems of the source.',
+      note: 'The connector is created in the stopped state. Its settings may point to the systems of the source.',
     },
   ]
 }
@@ -125,7 +125,7 @@ function splitConnector(
     ...toRows(keptNames, {
       property: 'own settings',
       change: null,
-      note: `These settings stay, because they may name the systems of each side: ${keptNames.join(', ')}.`,
+      note: `These settings are not changed, because they may be specific to each environment: ${keptNames.join(', ')}.`,
     }),
   ]
 }
@@ -158,7 +158,11 @@ function splitRole(
   const definition = { permissions: wanted.permissions, bindings }
   if (formatRole(definition) === formatRole(current)) return [removal]
   return [
-    { ...difference, change: { ...difference.change, definition }, note: 'The bindings of the target stay.' },
+    {
+      ...difference,
+      change: { ...difference.change, definition },
+      note: 'The bindings of the target are kept.',
+    },
     removal,
   ]
 }

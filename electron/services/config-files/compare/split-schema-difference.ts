@@ -30,7 +30,7 @@ export function splitSchemaDifference(
     const removal = { ...difference, property: 'extra settings', isRemoval: true }
     if (haveSameFields(settings, target)) return [removal]
     return [
-      { ...difference, change: { ...change, settings }, note: 'The other settings of the target stay.' },
+      { ...difference, change: { ...change, settings }, note: 'The other settings of the target are kept.' },
       removal,
     ]
   }
@@ -47,7 +47,7 @@ export function splitSchemaDifference(
     {
       ...difference,
       change: { ...change, schema },
-      note: 'The other rules and metadata of the target stay.',
+      note: 'The other rules and metadata of the target are kept.',
     },
     removal,
   ]

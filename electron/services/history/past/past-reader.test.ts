@@ -119,7 +119,7 @@ it('reports a group as unread only if the end of the log could not be read', asy
 
 it('sends no request that would be denied', async () => {
   expect(await recover(1, PLAIN, { operations: 1 << 8 })).toMatchObject({
-    problem: expect.stringContaining('ACL Read'),
+    problem: expect.stringContaining('Read permission'),
     sizeBytes: 0,
     requestCount: 0,
   })

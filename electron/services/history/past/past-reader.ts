@@ -37,7 +37,7 @@ const MIN_REPEAT_MS = 5 * MINUTE_MS
 const MAX_RETRIES = 3
 const RETRY_AFTER_MS = 20_000
 
-const DENIED = `That needs the ACL Read on the topic ${OFFSETS_TOPIC}. Some hosted services hide this topic from every user.`
+const DENIED = `This requires the Read permission on the topic ${OFFSETS_TOPIC}. Some hosted services hide this topic from every user.`
 
 export interface PastRequest {
   readonly connectionId: ConnectionId

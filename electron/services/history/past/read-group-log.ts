@@ -49,7 +49,7 @@ export interface LogQuery {
   readonly signal: AbortSignal
 }
 
-const END_NOT_READ = incomplete('limited', 'The most recent commits exceed the limit of the read.')
+const END_NOT_READ = incomplete('limited', 'The most recent commits exceed the read limit.')
 
 /** The result is complete if it reaches back to `neededFromMs`. It is null if nothing was read. @throws KafkaError. */
 export async function readGroupLog(

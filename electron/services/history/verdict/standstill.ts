@@ -17,6 +17,6 @@ export function findStandstill(
     : withDoubt(
         since(Math.max(waitStartMs, last?.timeMs ?? 0)),
         'atLeast',
-        'Loupe has not seen the beginning.',
+        'Loupe was not yet observing the group when this began.',
       )
 }

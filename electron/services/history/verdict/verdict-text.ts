@@ -31,9 +31,9 @@ export function explainVerdict(
     case 'passedOver':
       return 'its consumer has read newer records in other partitions'
     case 'noProgress':
-      return `its consumer has committed nothing for ${wait()}, so it hangs or is paused`
+      return `its consumer has committed nothing for ${wait()}, so it is hanging or paused`
     case 'restarts':
-      return 'its consumers restart without getting on'
+      return 'its consumers keep restarting without progress'
     case 'transaction':
       return 'its next record is in an open transaction'
     case 'noMembers':
@@ -55,14 +55,14 @@ export function explainVerdict(
         : `consumes ${formatRate(readPerSecond)} while producers write ${formatRate(writtenPerSecond)}`
     case 'watching':
       return progress.timeMs - progress.watchedSinceMs < LONG_WATCH_MS
-        ? 'not watched long enough to tell slow from stuck'
-        : `has not committed in ${name} for ${wait()}, which does not tell slow from stuck yet`
+        ? 'has not been observed long enough'
+        : `has not committed in ${name} for ${wait()}, but may only be slow`
     case 'withinStep':
-      return `few records wait in ${name}, and it may commit only after more, as a sink does`
+      return `few records are waiting in ${name}, and the group may commit only after more arrive, as sinks do`
     case 'checkpoints':
       return 'has no members, but may commit at checkpoints, as Flink does'
     case 'noCommit':
-      return `has no commit in ${name}: it has not got past the first record, or started at the end of the log`
+      return `has no commit in ${name}: it has not advanced past the first record, or started at the end of the log`
     case 'beyondEnd':
       return `its offset in ${name} is beyond the end of the log`
     case 'noDelay':

@@ -112,7 +112,7 @@ function summarize(
   const { kind, cause, reason, topic, partition, nextOffset } = worst
   // Kafka has not shown the topics of these members, so Loupe cannot say where they stand.
   if (hasRestarts && kind !== 'stuck')
-    return { kind: 'stuck', cause: 'restarts', reason: 'its consumers restart without getting on' }
+    return { kind: 'stuck', cause: 'restarts', reason: 'its consumers keep restarting without progress' }
   return {
     kind,
     cause,

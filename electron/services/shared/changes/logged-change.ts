@@ -17,7 +17,7 @@ import type { SentRequest } from './sent-request.ts'
 export const UNANSWERED: Outcome = {
   state: 'unknown',
   doubt: 'late',
-  reason: 'Loupe had no answer when it last wrote this entry.',
+  reason: 'Loupe had received no response when it last wrote this entry.',
 }
 
 export interface LoggedChange<T> {

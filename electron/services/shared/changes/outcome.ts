@@ -103,7 +103,7 @@ export function describeOutcome(outcome: Outcome): string | null {
   const advice =
     outcome.doubt === 'lasting'
       ? 'Check the cluster before you repeat the change.'
-      : 'The activity log gets the result when the cluster can be read again.'
+      : 'The result is added to the activity log when the cluster can be read again.'
   return `The outcome is unknown. ${outcome.reason} ${advice}`
 }
 

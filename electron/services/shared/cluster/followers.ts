@@ -43,7 +43,7 @@ export function watchBypass(
       ? [
           incomplete(
             'bypassed',
-            `${text} The newest records there were not confirmed yet, and were not read.`,
+            `${text} The newest records in these partitions were not confirmed yet, so they were not read.`,
           ),
         ]
       : [advice(text, 'bypassed')]

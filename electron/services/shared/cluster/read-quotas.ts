@@ -22,7 +22,7 @@ export async function listQuotas(
     for (const { key } of values)
       if (known === undefined || !(key in known.values)) unknownNames.add(`${key} of a ${types}`)
   }
-  const reason = `Quotas that Loupe does not know are left out: ${formatNames([...unknownNames])}.`
+  const reason = `Quotas of a type unknown to Loupe are omitted: ${formatNames([...unknownNames])}.`
   return {
     entities,
     caveats: unknownNames.size === 0 ? [] : [incomplete('unreadable', reason, { subject: 'quotas' })],

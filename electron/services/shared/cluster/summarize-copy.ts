@@ -2,7 +2,7 @@ import type { CopyFile } from '#broker/node/loupe-file/copy-file'
 import type { CopySummary } from '#contract/exact-copy'
 
 const OLD_MASKING_NOTE =
-  'Loupe 0.3.0 made this file, so more can be readable than these lists say: the rest of a partly masked text, broken JSON, and unknown fields of Protobuf.'
+  'Loupe 0.3.0 created this file, so it may expose more data than these lists show: the rest of a partly masked text, broken JSON, and unknown fields of Protobuf.'
 
 /** Returns what the user is told about a `.loupe` file. */
 export function summarizeCopy({ path, fileBytes, manifest }: CopyFile): CopySummary {

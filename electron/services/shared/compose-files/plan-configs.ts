@@ -61,7 +61,8 @@ export function planConfigs(brokers: readonly BrokerDefinition[], notes: Notes):
     const remark = [
       reason,
       value !== text && `It is lowered to ${brokers.length}, the number of brokers.`,
-      new Set(values).size > 1 && 'It differs between the brokers, which all get the first value.',
+      new Set(values).size > 1 &&
+        'It differs between the brokers. Loupe uses the first value for all of them.',
       brokerConfigs.get(name)?.hasEffect === false && 'It has no effect in Loupe.',
     ].find((each) => typeof each === 'string')
     if (remark !== undefined) skipped.push({ name, reason: remark })
@@ -98,8 +99,8 @@ export function compareConfigs(
   const lines = [...Map.groupBy(differences, ({ isLowered }) => isLowered)].map(([isLowered, items]) => {
     const list = items.map(({ text }) => text).join(', ')
     return isLowered
-      ? `${list}. With too few brokers, Apache Kafka cannot create these internal topics, and what needs them fails there.`
-      : `${list}, because of the options of this start.`
+      ? `${list}. With too few brokers, Apache Kafka cannot create these internal topics, and the features that need them fail.`
+      : `${list}, because of the options used for this start.`
   })
   return (actual[TIERED_CONFIG] ?? 'true') === 'true' && !isRedpanda
     ? [...lines, `${TIERED_CONFIG} is true instead of false, so that topics can use tiered storage.`]

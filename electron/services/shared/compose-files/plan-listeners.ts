@@ -100,7 +100,7 @@ export function planListeners(brokers: readonly BrokerDefinition[], choices: Lis
     const listener = `The listener ${endpoint.name} (${formatAddress(endpoint)})`
     if (owner !== undefined && owner !== endpoint.broker.name)
       notes.leaveOut(
-        `${listener}: its port belongs to the service ${owner}. ${isOpen ? `Loupe opens the port itself, so clients do not pass ${owner}.` : 'Loupe does not open it.'}`,
+        `${listener}: its port belongs to the service ${owner}. ${isOpen ? `Loupe opens the port itself, so clients bypass ${owner}.` : 'Loupe does not open it.'}`,
       )
     else if (!isOpen) notes.leaveOut(`${listener}: its port is not published.`)
   }
@@ -165,7 +165,7 @@ function chooseHost({ advertisedHost: host }: Endpoint, choices: ListenerChoices
       ? ''
       : ' To keep it, map it to 127.0.0.1 in the hosts file, or use --bind.'
   notes.leaveOut(
-    `The advertised name ${host}: it may not lead to this machine, so Loupe advertises localhost.${hint}`,
+    `The advertised name ${host}: it may not resolve to this machine, so Loupe advertises localhost.${hint}`,
   )
   return 'localhost'
 }

@@ -48,7 +48,7 @@ export function planAccess(
     return brokerConfigs.has(config) ? !LENIENT_CONFIG.test(config) : config.endsWith('.reauth.ms')
   })
   if (strictNames.length > 0)
-    return `Loupe cannot apply ${strictNames.map(([each]) => each).join(', ')}, which can make it stricter`
+    return `Loupe cannot apply ${strictNames.map(([each]) => each).join(', ')}, which may restrict access`
   return { logins, tls }
 }
 
@@ -77,7 +77,7 @@ export function planSecurityConfigs(
     for (const { properties } of brokers)
       properties.useWhere((key, each) => key === name && each === (value ?? ''))
     if (value && brokers.some(({ properties }) => !properties.all.get(name)))
-      notes.leaveOut(`${name}: It differs between the brokers, which all get the first value.`)
+      notes.leaveOut(`${name}: It differs between the brokers. Loupe uses the first value for all of them.`)
     return value ?? ''
   }
   const authorizer = read('authorizer.class.name')
@@ -140,7 +140,7 @@ function planLogins(broker: BrokerDefinition, listener: string, notes: Notes): L
       const isOffered = /^(PLAIN|SCRAM-SHA-(256|512)|OAUTHBEARER)$/.test(name) && !hasOwnCheck
       if (!isOffered)
         notes.leaveOut(
-          `The mechanism ${name} of the listener ${listener}: ${hasOwnCheck ? 'the file has its own check of the logins' : 'it needs another server'}.`,
+          `The mechanism ${name} of the listener ${listener}: ${hasOwnCheck ? 'the file configures its own login validation' : 'it needs another server'}.`,
         )
       return isOffered
     })

@@ -115,7 +115,7 @@ export function addService(
     .filter(Boolean)
   const plainAddresses = addresses.filter((text) => !/^https:/i.test(text))
   if (plainAddresses.length === 0 && addresses.length > 0)
-    notes.leaveOutOf(service.name, `Its https. Loupe serves the ${SERVICES[kind].name} over http.`)
+    notes.leaveOutOf(service.name, `HTTPS. Loupe serves the ${SERVICES[kind].name} over http.`)
   const toPorts = (texts: readonly string[]) =>
     texts.map((text) => Number(/(?<!\d)(\d+)\/?$/.exec(text)?.[1])).filter(Boolean)
   const listenerPorts = toPorts(plainAddresses.length > 0 ? plainAddresses : addresses)
@@ -131,7 +131,7 @@ export function addService(
     if (level !== undefined && plan.compatibility === undefined)
       notes.leaveOutOf(service.name, `The compatibility level ${level}, which does not exist.`)
     else if (levels.size > 1)
-      notes.leaveOutOf(service.name, `It has two compatibility levels. Loupe takes ${plan.compatibility}.`)
+      notes.leaveOutOf(service.name, `It has two compatibility levels. Loupe uses ${plan.compatibility}.`)
   }
   if (kind === 'ksql') plan.ksql = { serviceId: Object.values(taken)[0] }
   if (kind === 'ksql' && !hasWorker) {
@@ -144,7 +144,7 @@ export function addService(
     plan.connect = { properties: taken }
     notes.leaveOutOf(
       service.name,
-      'the plugins of its image. Loupe has its own connectors, and takes Java plugins with --java-plugin.',
+      'the plugins of its image. Loupe has its own connectors, and loads Java plugins with --java-plugin.',
     )
   }
   return [...containerPorts, ...toPorts(addresses)]

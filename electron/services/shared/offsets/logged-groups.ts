@@ -132,7 +132,7 @@ export function describeLoggedGroups(entries: readonly GroupWithOffsets[]): Cave
 /** Returns why the lag of a group can be too low, or null. */
 export function explainLoggedLag(entry: GroupWithOffsets): string | null {
   return isLogged(entry) && !entry.isWhole
-    ? 'Only the recent commits were read, so partitions can be missing.'
+    ? 'Only the recent commits were read, so partitions may be missing.'
     : null
 }
 

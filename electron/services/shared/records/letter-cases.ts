@@ -57,7 +57,7 @@ export class LetterCases {
       this.#spellings.set(comparison, expected)
       if (spelling !== expected)
         throw refusal(
-          `A condition ignores letter case, so it takes ${quoteValue(spelling)} and ${quoteValue(expected)} for the same value.`,
+          `A condition ignores letter case, so it treats ${quoteValue(spelling)} and ${quoteValue(expected)} as the same value.`,
           [MATCH_CASE, allowChoice('any-case')],
         )
     }

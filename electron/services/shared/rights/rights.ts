@@ -63,7 +63,7 @@ const PARTIAL: Verdict = { type: 'partial' }
 const UNCHECKED_GROUPS: Verdict = {
   type: 'partial',
   reason:
-    'This cluster does not support a check that its list of groups is complete. Azure Event Hubs, for example, leaves out stopped groups.',
+    'This cluster does not support checking whether its list of groups is complete. Azure Event Hubs, for example, omits stopped groups.',
 }
 
 /** Returns the operations in a bit field of KIP-430. */

@@ -155,7 +155,7 @@ function Summary(
                 ? 'No plan is possible'
                 : isEven
                   ? 'The cluster is even'
-                  : 'No replica can or needs to be moved'}
+                  : 'No replica needs to move, or none can be moved'}
             </Figure>
           </Figures>
         )}

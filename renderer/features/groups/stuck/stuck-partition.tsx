@@ -50,7 +50,7 @@ export function StuckPartition({ row, onSkip }: StuckPartitionProps) {
         </PageLink>
       </header>
       <p>
-        The group has not got past offset {offset}
+        The group has not advanced past offset {offset}
         {verdict.standstill !== undefined &&
           ` for ${formatFigure(verdict.standstill, (seconds) => formatDuration(seconds * 1_000))}`}
         . Lag{' '}

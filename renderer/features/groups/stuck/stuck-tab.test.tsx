@@ -70,7 +70,8 @@ it('selects no record without a mark, and skips up to the one that the user sele
 it('opens the first marked record, and names the normal ones that its skip passes', async () => {
   const screen = await renderTab({ brokenOffsets: [8] })
   await screen.getByRole('button', { name: 'Skip 3 records…' }).click()
-  const plan = 'Moves past 3 records, 6 to 8. 2 of them have no mark, and may not have been processed.'
+  const plan =
+    'Moves past 3 records, 6 to 8. 2 of them are not marked as unusual, and may not have been processed.'
   await expect.element(screen.getByText(plan)).toBeVisible()
 })
 

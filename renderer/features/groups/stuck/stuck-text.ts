@@ -11,7 +11,7 @@ const HEADLINES: Readonly<Record<VerdictKind, string>> = {
   stuck: 'The group is stuck',
   stopped: 'The group has stopped',
   unknown: 'Loupe cannot tell whether the group is stuck',
-  slow: 'The group is slow, but it advances',
+  slow: 'The group is slow, but is making progress',
   keepsUp: 'The group keeps up',
 }
 
@@ -49,8 +49,8 @@ export function describeSkip(records: readonly WaitingRecord[]): string {
   const [first, last] = [records[0]?.offset, records.at(-1)?.offset]
   const unmarkedCount = records.filter((row) => !isMarked(row)).length
   if (records.length === 1)
-    return `Moves past the record at offset ${first}.${unmarkedCount === 0 ? '' : ' It has no mark, and may not have been processed.'}`
+    return `Moves past the record at offset ${first}.${unmarkedCount === 0 ? '' : ' It is not marked as unusual, and it may not have been processed.'}`
   const subject = unmarkedCount === records.length ? 'all of them' : `${unmarkedCount} of them`
-  const unmarked = ` ${capitalize(subject)} ${unmarkedCount === 1 ? 'has' : 'have'} no mark, and may not have been processed.`
+  const unmarked = ` ${capitalize(subject)} ${unmarkedCount === 1 ? 'is' : 'are'} not marked as unusual, and may not have been processed.`
   return `Moves past ${plural(records.length, 'record')}, ${first} to ${last}.${unmarkedCount === 0 ? '' : unmarked}`
 }

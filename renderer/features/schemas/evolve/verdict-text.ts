@@ -46,7 +46,7 @@ export function getVerdict(draftState: DraftState): Verdict {
     const finding =
       level === null
         ? 'You do not have permission to read the compatibility level.'
-        : `According to Loupe’s own check, the draft ${isViolation ? 'breaks' : 'keeps'} ${LEVEL_LABELS[level]}.`
+        : `According to Loupe’s own check, the draft ${isViolation ? 'violates' : 'satisfies'} ${LEVEL_LABELS[level]}.`
     return {
       tone: isViolation ? 'notice' : 'unknown',
       title: 'Valid schema',
@@ -54,7 +54,7 @@ export function getVerdict(draftState: DraftState): Verdict {
     }
   }
   if (isViolation && verdict.isAccepted) {
-    const text = `The registry accepts the draft, but according to Loupe’s own check it breaks ${LEVEL_LABELS[level]}. ${violationText(level)}`
+    const text = `The registry accepts the draft, but according to Loupe’s own check it violates ${LEVEL_LABELS[level]}. ${violationText(level)}`
     return { tone: 'notice', title: `${version} can be registered`, text }
   }
   if (isViolation) {
@@ -62,7 +62,7 @@ export function getVerdict(draftState: DraftState): Verdict {
     return { tone: 'bad', title: `${version} breaks ${LEVEL_LABELS[level]}`, text }
   }
   if (listWarnings(draftState).length > 0) {
-    const text = 'The registry accepts the draft, but the draft can break consumers.'
+    const text = 'The registry accepts the draft, but the draft may break consumers.'
     return { tone: 'notice', title: `${version} can be registered`, text }
   }
   const text = level === null ? 'The registry accepts it.' : LEVEL_EXPLANATIONS[level]

@@ -91,7 +91,7 @@ it('names every remaining service, and what it could not redirect', () => {
     expect.stringMatching(`^app: in JAAS, replace kafka:29092 with ${FIRST}. `),
     expect.stringMatching(`^app: in OPTIONS, replace kafka:29092 with ${FIRST}. `),
     expect.stringMatching(/^register: it gets a copy of .*register.sh/),
-    expect.stringMatching(/^baked: the file gives no address of Kafka/),
+    expect.stringMatching(/^baked: the file contains no Kafka address/),
     `Containers reach Kafka at ${FIRST},${SECOND}.`,
   ])
 })

@@ -64,11 +64,11 @@ export function planOverride(plan: DockerPlan, access: ContainerAccess, folder: 
   })
   for (const [source, names] of namesBySource)
     remarks.push(
-      `${names.join(', ')}: ${names.length > 1 ? 'each' : 'it'} gets a copy of ${source} with Loupe's addresses, which each start of the cluster renews.`,
+      `${names.join(', ')}: ${names.length > 1 ? 'each' : 'it'} gets a copy of ${source} with Loupe's addresses, which is rewritten at each start of the cluster.`,
     )
   if (lostNames.length > 0 && brokerHosts.length === 0)
     remarks.push(
-      `${lostNames.join(', ')}: the file gives no address of Kafka. Loupe does not serve an address that is in the image or in a mounted folder. Replace that address with ${access.brokers.join()}, or pass its port to loupe cluster --container-port.`,
+      `${lostNames.join(', ')}: the file contains no Kafka address. Loupe does not serve an address that is in the image or in a mounted folder. Replace that address with ${access.brokers.join()}, or pass its port to loupe cluster --container-port.`,
     )
   const services = [
     ...entries.map(
