@@ -33,11 +33,14 @@ export function listRemarks(
   const remarks = checkConfig(config, converters ?? {})
   if (converters !== null && config['loupe.runtime'] !== 'java') return remarks
   const isDeclared = (setting: string) => settings.some(({ name, doc }) => name === setting && doc !== '')
-  return remarks.filter(
-    ({ level, setting, isAboutJava, fix }) =>
-      level === 'draft' ||
-      (level === 'warning' && fix !== undefined && !(isAboutJava && isDeclared(setting))),
-  )
+  return remarks
+    .map((remark): ConfigRemark => (remark.isLossy ? { ...remark, level: 'warning' } : remark))
+    .filter(
+      ({ level, setting, isAboutJava, fix, isLossy }) =>
+        isLossy ||
+        level === 'draft' ||
+        (level === 'warning' && fix !== undefined && !(isAboutJava && isDeclared(setting))),
+    )
 }
 
 export function toCaveat({ level, message, isAboutJava }: ConfigRemark): Caveat {
@@ -102,7 +105,7 @@ export async function exportConfig(call: ConnectCall, draft: ConnectorConfig) {
     converters === undefined &&
       approximate('unknown', 'The worker did not answer, so the file was not adapted to Java.'),
     ...(converters ? await readTaskDifferences(call, draft) : []),
-    ...remaining.map((remark) =>
+    ...[...fixed.filter(({ isLossy }) => isLossy), ...remaining].map((remark) =>
       toCaveat(remark.level === 'export' ? { ...remark, level: 'warning' } : remark),
     ),
     added.length > 0 &&

@@ -32,4 +32,6 @@ export interface Remark {
   readonly setting: string
   readonly message: string
   readonly fix?: Config
+  /** True if the data can be wrong on Java, even with `fix`. */
+  readonly isLossy?: boolean
 }

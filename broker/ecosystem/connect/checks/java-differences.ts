@@ -30,6 +30,13 @@ const MYSQL = /^(MySql|MariaDb)Connector$/
 const CAPTURE = /^(Postgres|MySql|MariaDb)Connector$/
 const COLUMN_SCHEMAS = /schema.{0,200}\.(default: absent ≠|optional: true ≠ false$)/
 const UNWRAP = /^(ExtractNewRecordState|UnwrapFromEnvelope)$/
+/** What happens on Java, by the setting that prevents it in Loupe. */
+const WITHOUT_GUARD: Config = {
+  'loupe.truncates=fail': 'a truncate that cannot be applied leaves a wrong copy without an error',
+  'loupe.key.columns=true':
+    'the fields that are only in the key are not written, and the changes of a table are appended as rows',
+  'loupe.recreated.topics=fail': 'the table keeps its old rows after a topic is deleted and created again',
+}
 
 type Find = NonNullable<JavaDifference['find']>
 
@@ -448,11 +455,15 @@ export const JAVA_DIFFERENCES = {
   },
   ownSettings: {
     level: 'export',
-    text: 'Java ignores the settings that start with `loupe.`.',
+    text: 'Java ignores the settings that start with `loupe.`. **Export** says what they no longer prevent.',
     find: ({ config }) =>
-      Object.keys(config)
-        .filter((setting) => setting.startsWith('loupe.'))
-        .map((setting) => ({ setting, message: ignored(setting, ''), fix: { [setting]: '' } })),
+      Object.entries(config)
+        .filter(([setting]) => setting.startsWith('loupe.'))
+        .map(([setting, value]) => {
+          const effect = WITHOUT_GUARD[`${setting}=${value.toLowerCase()}`]
+          const message = ignored(setting, effect === undefined ? '' : `, so ${effect}`)
+          return { setting, message, fix: { [setting]: '' }, isLossy: effect !== undefined }
+        }),
   },
   outboxPayload: {
     level: 'data',
