@@ -157,6 +157,62 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
   const waitForFailure = (connector: string, text: string) =>
     expect.poll(async () => (await describeTask(connector))?.failure?.cause, POLL).toContain(text)
 
+  it.each([
+    ['JsonConverter', false],
+    ['AvroConverter', true],
+    ['ProtobufConverter', false],
+  ])('writes by key the changes that %s has written elsewhere (flattened: %s)', async (converter, isFlat) => {
+    const { transforms: _, 'transforms.flat.type': type, ...flatSink } = sinkConfig()
+    const name = converter.toLowerCase()
+    const converters = { 'key.converter': converter, 'value.converter': converter }
+    await create({
+      ...captureOf('guest'),
+      ...converters,
+      name,
+      'slot.name': name,
+      'snapshot.mode': 'initial_only',
+      transforms: isFlat ? 'flat,route' : 'route',
+      ...(isFlat && { 'transforms.flat.type': type }),
+      'transforms.route.type': 'RegexRouter',
+      'transforms.route.regex': '.*',
+      'transforms.route.replacement': name,
+    })
+    await waitForOffsets(name, 'lsn')
+    await change({ type: 'deleteConnector', connector: name })
+    const config = { ...(isFlat ? flatSink : eventSinkOf('', '')), ...converters, name: 'far', topics: name }
+    const { settings } = await app.services.connect.complete({ ...local, config }, context)
+    expect(settings).toMatchObject({ 'insert.mode': 'upsert', 'delete.enabled': 'true' })
+  })
+
+  it('fails a sink that appends at a change that arrives later, and says what Java does', async () => {
+    await fixture.run(['topics', 'create', 'later', '--yes'])
+    await create({ ...eventSinkOf('', 'later'), topics: 'later' })
+    await fixture.run(['copy', 'jsonconverter', 'later', '--yes'])
+    await waitForFailure('later', 'insert.mode=upsert')
+    const { config } = await app.services.connect.describe({ ...local, connector: 'later' }, context)
+    const { caveats } = await app.services.connect.export({ ...local, config }, context)
+    expect(JSON.stringify(caveats)).toMatch(/loupe\.recreated\.topics is ignored, so the table keeps/)
+  })
+
+  it('refuses a sink without a table, and sends no secret of the worker for a preview', async () => {
+    const config = { ...sinkConfig(), name: 'lost', 'table.name.format': 'ofer' }
+    const { status, stderr } = await applyFile(config)
+    expect(status).not.toBe(0)
+    expect(stderr).toMatch(/ofer does not exist.*auto\.create=true/s)
+    const folder = path.join(fixture.dataDirectory, 'connect/files')
+    fs.mkdirSync(folder, { recursive: true })
+    fs.writeFileSync(path.join(folder, 'db.properties'), `password=${config['connection.password']}`)
+    const save = ClusterChange.parse({
+      type: 'saveConnector',
+      connector: 'lost',
+      config: { ...config, 'connection.password': '${file:db.properties:password}' },
+    })
+    const { changes } = app.services
+    expect(await changes.preview({ ...local, changes: [save] }, context)).toMatchObject([{ problem: null }])
+    const results = await changes.apply({ ...local, changes: [{ change: save }] }, context).catch(String)
+    expect(JSON.stringify(results)).toContain('ofer does not exist')
+  })
+
   it('applies a truncate, and fails a sink that flattens it or shares its table', async () => {
     await create(eventSinkOf('offer', 'events'))
     await create({ ...eventSinkOf('offer', 'merged'), topics: 'shop.public.offer,shop.public.guest' })

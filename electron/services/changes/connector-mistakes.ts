@@ -1,4 +1,4 @@
-/** Asks Loupe's worker whether the database proves that a mask or an exclusion of a connector hides nothing. */
+/** Asks Loupe's worker whether the database proves that a mask or an exclusion hides nothing, or that a new sink has no table. */
 import { z } from 'zod'
 import { AssertionError } from '#broker/base/assert'
 import { hasHidingSetting } from '#broker/base/hiding-settings'
@@ -9,6 +9,9 @@ import type { ChangeContext } from '../shared/changes/change-handler.ts'
 
 type SaveConnector = Extract<ClusterChange, { type: 'saveConnector' }>
 
+/** The worker would resolve such a reference, and send the secret to the database that the config names. */
+const WORKER_SECRET = /\$\{(?!loupe:)\w+:/
+
 const Inspection = z.object({
   findings: z.array(ServerFinding.extend({ isMistake: z.boolean().optional() })),
 })
@@ -18,7 +21,10 @@ export async function findConnectorMistake(
   change: SaveConnector,
   context: ChangeContext,
 ): Promise<string | null> {
-  if (!hasHidingSetting(change.config)) return null
+  const { config } = change
+  if (!hasHidingSetting(config) && !config['connector.class']?.includes('JdbcSink')) return null
+  // An assistant can ask for a preview of a config that no user has reviewed. The mistake is then found when the change is applied.
+  if (context.isPreview && Object.values(config).some((value) => WORKER_SECRET.test(value))) return null
   try {
     return (await listMistakes(change, context)).join(' ') || null
   } catch (error) {
@@ -32,6 +38,7 @@ async function listMistakes(change: SaveConnector, { connect, signal }: ChangeCo
   const rest = connect.open(change.connectUrl, signal)
   if (!(await rest.describeWorker()).isLoupe) return []
   const current = await rest.readConfig(change.connector)
+  if (current !== null && !hasHidingSetting(change.config)) return []
   await connect.loadTypes(rest, [current, change.config])
   const config = connect.unmask({ ...change.config, name: change.connector }, current)
   if (listChangedSettings(connect.resolve(current ?? {}), connect.resolve(config)).length === 0) return []

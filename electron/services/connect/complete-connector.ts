@@ -1,6 +1,6 @@
 /** Prepares the config that the form, the command or an assistant wants to save. */
 import { z } from 'zod'
-import { KafkaError } from '#broker'
+import { KafkaError, systemRuntime } from '#broker'
 import {
   type Addition,
   completeConfig,
@@ -11,6 +11,7 @@ import {
 import { ConfigCompletion, type ConnectorConfig, type OldOffsetsChoice } from '#contract/connect'
 import { refusal } from '#contract/errors'
 import { askLoupeWorker, readHasOldOffsets } from '../shared/connect/old-offsets.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 
 const Reply = z.object({ additions: ConfigCompletion.shape.additions })
@@ -70,11 +71,15 @@ async function readAdditions(
     ([name, { info, topics = [] }]) =>
       info === undefined ? [] : { config: { ...info.config, name }, topics },
   )
-  const kinds = await readTopicKinds(call.client, config).catch((error: unknown) => {
-    // The worker can be reachable while the brokers are not.
-    if (error instanceof KafkaError) return { compactedTopics: [], uncompactedTopics: [] }
-    throw error
-  })
+  const { client, address } = call
+  const registry = address.schemaRegistry && openRegistry(address.schemaRegistry)
+  const kinds = await readTopicKinds({ client, registry, clock: systemRuntime.clock }, config).catch(
+    (error: unknown) => {
+      // The worker can be reachable while the brokers are not.
+      if (error instanceof KafkaError) return { compactedTopics: [], uncompactedTopics: [] }
+      throw error
+    },
+  )
   const facts = { workerConverters: null, connectors, ...kinds, database: null }
   return completeConfig(config, withPlanned(facts, config['name'] ?? '', planned))
 }

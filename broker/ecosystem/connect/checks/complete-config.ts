@@ -28,10 +28,12 @@ export interface PublicationFacts {
   readonly publications: readonly string[]
 }
 
-/** A topic that does not exist, or whose config is unknown, is in neither list. */
+/** A topic that does not exist, or whose config is unknown, is in no list. */
 export interface TopicKinds {
   readonly compactedTopics: readonly string[]
   readonly uncompactedTopics: readonly string[]
+  /** The uncompacted topics whose newest records come from change capture, wherever it runs. */
+  readonly capturedTopics?: readonly string[]
 }
 
 /** What is known about the surroundings of a connector. */
@@ -267,6 +269,7 @@ function readsChanges({ config, steps }: ConfigView, facts: CompletionFacts) {
       !Object.values(each.config).some((value) => value.includes('EventRouter')),
   )
   const isCaptured = (topic: string) =>
+    facts.capturedTopics?.includes(topic) ||
     captures.some(({ config: source, topics }) => {
       const prefix = source['topic.prefix'] ?? source['database.server.name']
       return topics.includes(topic) || topic.startsWith(`${prefix}${source['topic.delimiter'] ?? '.'}`)

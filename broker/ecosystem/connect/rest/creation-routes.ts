@@ -3,6 +3,7 @@ import { HttpError } from '../../../http/http-error.ts'
 import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
+import { RegistryClient } from '../../../registry-client/registry-client.ts'
 import { getJsonProperty, type JsonNode } from '../../../serde/json-text/json-node.ts'
 import { listWorkerConverters } from '../checks/check-config.ts'
 import {
@@ -23,7 +24,7 @@ import { readBody, readSettingValues, withoutNulls } from './rest-body.ts'
 
 /** Returns the routes. */
 export function creationRoutes(worker: ConnectWorker): HttpRoute[] {
-  const { client, topics, options } = worker.parts
+  const { client, topics, options, clock } = worker.parts
   return [
     {
       method: 'POST',
@@ -38,10 +39,13 @@ export function creationRoutes(worker: ConnectWorker): HttpRoute[] {
           config: { ...topics.configOf(name), name },
           topics: topics.activeTopicsOf(name).map(([topic]) => topic),
         }))
+        const registry = options.schemaRegistry
+          ? new RegistryClient(worker.parts, options.schemaRegistry)
+          : null
         const known = {
           workerConverters: listWorkerConverters(options.properties),
           connectors,
-          ...(await readTopicKinds(client, config)),
+          ...(await readTopicKinds({ client, registry, clock }, config)),
           database: null,
         }
         const facts = withPlanned(known, config['name'] ?? '', readPlanned(getJsonProperty(body, 'planned')))

@@ -1,7 +1,7 @@
 /** Passes a few real records through the converters and each transform, and writes nothing. */
 
 import { isUtf8 } from 'node:buffer'
-import type { KafkaClient } from '../../../client/index.ts'
+import type { KafkaClient, TopicMetadata } from '../../../client/index.ts'
 import { Masker, type MaskerRules } from '../../../serde/masker.ts'
 import type { Data } from '../../../serde/model/schema.ts'
 import { writeJsonSchema, writeReadableJson } from '../../../serde/model/write-json.ts'
@@ -10,6 +10,7 @@ import { describeCause } from '../errors.ts'
 import type { ConnectRecord, PluginContext, SourcePlugin } from '../plugin.ts'
 import { toConnectRecord, toEncodedRecord } from './encoded-records.ts'
 import { maskRecord } from './mask-record.ts'
+import { readNewestRecords } from './newest-records.ts'
 import type { Pipeline, RawRecord } from './pipeline.ts'
 import { quotePluginText } from './task-context.ts'
 import type { SampleRecord } from './task-messages.ts'
@@ -67,7 +68,7 @@ export async function previewRecords(options: PreviewOptions): Promise<PreviewSt
       value: fromBase64(sample.value),
       headers: [],
       timestampMs: options.plugin.clock.nowMs(),
-    })) ?? (await readNewestRecords(options))
+    })) ?? (await readSamples(options))
   for (const record of rawRecords)
     results.push(
       await traceRecord(options, {
@@ -193,42 +194,10 @@ async function readFirstRecords(connector: SourcePlugin, { pipeline, plugin, lim
   return records.filter((record) => shown.has(record))
 }
 
-async function readNewestRecords({
-  client,
-  pipeline: { settings },
-  plugin: { clock },
-  limit,
-}: PreviewOptions): Promise<RawRecord[]> {
+async function readSamples({ client, pipeline: { settings }, plugin: { clock }, limit }: PreviewOptions) {
   const pattern = settings.text('topics.regex') === '' ? null : settings.pattern('topics.regex')
-  const partitions = [...(await client.metadata({ fresh: true })).topics.values()]
-    .filter(({ name, isInternal }) =>
-      pattern === null ? settings.list('topics').includes(name) : !isInternal && pattern.test(name),
-    )
-    .flatMap(({ name, partitions: list }) => list.map(({ partition }) => ({ topic: name, partition })))
-  const offsetsAt = (timestampMs: number) =>
-    client.admin.listOffsets(
-      partitions.map((row) => ({ ...row, timestampMs })),
-      { isolation: 'readCommitted' },
-    )
-  const [starts, ends] = await Promise.all([offsetsAt(-2), offsetsAt(-1)])
-  const ranges = ends
-    .map(({ topic, partition, offset }, index) => ({
-      topic,
-      partition,
-      end: offset,
-      offset: Math.max(starts[index]?.offset ?? 0, offset - limit),
-    }))
-    .filter(({ offset, end }) => offset < end)
-    .slice(0, limit)
-  const consumer = client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
-  consumer.assign(ranges)
-  const records: RawRecord[] = []
-  const deadlineMs = clock.monotonicMs() + READ_TIMEOUT_MS
-  while (
-    clock.monotonicMs() < deadlineMs &&
-    ranges.some(({ topic, partition, end }) => (consumer.position(topic, partition) ?? 0) < end)
-  )
-    records.push(...(await consumer.poll({ maxWaitMs: READ_TIMEOUT_MS / 10 })))
-  await consumer.close()
-  return records.sort((a, b) => Number(a.timestampMs) - Number(b.timestampMs)).slice(-limit)
+  const isWanted = ({ name, isInternal }: TopicMetadata) =>
+    pattern === null ? settings.list('topics').includes(name) : !isInternal && pattern.test(name)
+  const { topics } = await client.metadata({ fresh: true })
+  return readNewestRecords(client, [...topics.values()].filter(isWanted), { clock, limit })
 }

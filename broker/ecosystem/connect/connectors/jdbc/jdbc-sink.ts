@@ -4,7 +4,7 @@ import { DataError } from '../../../../serde/model/data-error.ts'
 import { Struct } from '../../../../serde/model/schema.ts'
 import { UTC } from '../../../../serde/values/time-zone.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
-import type { SinkPlugin, SinkRecord } from '../../plugin.ts'
+import type { Finding, PluginContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
 import {
   type Config,
   refused,
@@ -13,11 +13,12 @@ import {
   splitList,
   withoutEffect,
 } from '../../settings.ts'
-import { canShareTable, TRUNCATE_REPAIR, TRUNCATES_SETTING } from '../debezium/truncates.ts'
+import { canShareTable, routesTopics, TRUNCATE_REPAIR, TRUNCATES_SETTING } from '../debezium/truncates.ts'
 import { warnOnce } from '../warn-once.ts'
 import { readTimeZone } from './jdbc-url.ts'
-import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
+import { checkDatabase, connectionSettings, openDatabase, openExistingDatabase } from './open-database.ts'
 import { KEY_COLUMNS_SETTING, type SinkOptions, toRowChange, UNNAMED_KEY } from './sink-rows.ts'
+import { findTable, toTableName } from './sink-tables.ts'
 import { RECREATED_TOPICS_SETTING, StaleRows } from './stale-rows.ts'
 import { TableWriter } from './table-writer.ts'
 
@@ -161,10 +162,10 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
         ? `delete.enabled needs ${keyPrefix}.mode=record_key.`
         : `insert.mode=${mode} needs a primary key.`,
     )
-  const format = (isDebezium && settings.text('collection.name.format')) || settings.text('table.name.format')
+  const format = readTableFormat(settings, isDebezium)
   if (/\$\{(?!topic\})/.test(isDebezium ? format.replace(SOURCE_PART, '') : format))
     throw new UnsupportedError('table.name.format', 'In Loupe, the name of a table can only use ${topic}.')
-  const replaced = isDebezium ? /\./g : settings.flag('table.name.normalize') ? /\W/g : null
+  const nameTable = toTableNamer(settings, isDebezium)
   const included = settings.list(isDebezium ? 'field.include.list' : 'fields.whitelist')
   const excluded = isDebezium ? settings.list('field.exclude.list') : []
   const isListed = (list: readonly string[], name: string, topic: string) =>
@@ -172,7 +173,15 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
   const evolves = settings.text('schema.evolution') === 'basic'
   const hasTablesOfEvents = format.includes('${source.')
   const refusesWrongTruncates = settings.text(TRUNCATES_SETTING.name) === 'fail'
+  // Only a sink that `completeConfig` has taken for one that appends has this setting without a mode.
+  const isGuessed =
+    settings.flag(KEY_COLUMNS_SETTING.name) &&
+    !settings.config['insert.mode'] &&
+    !settings.config[`${keyPrefix}.mode`]
   return {
+    settingsByKey: isGuessed
+      ? `insert.mode=upsert, ${keyPrefix}.mode=record_key and delete.enabled=true`
+      : null,
     hasTablesOfEvents,
     refusesWrongTruncates,
     canShareTable: canShareTable(settings.config),
@@ -183,12 +192,9 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
       (included.length === 0 || isListed(included, name, topic)) && !isListed(excluded, name, topic),
     includesKeyField: settings.flag(KEY_COLUMNS_SETTING.name) ? toKeyFilter(settings.config) : () => false,
     tableOf: (record) => {
-      const { topic, value } = record
-      const name = format.replaceAll('${topic}', () =>
-        replaced === null ? topic : topic.replace(replaced, '_'),
-      )
+      const name = nameTable(record.topic)
       if (!hasTablesOfEvents) return name
-      return value.value === null
+      return record.value.value === null
         ? null
         : name.replace(SOURCE_PART, (_, part: string) => readSourcePart(record, part))
     },
@@ -213,6 +219,49 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
       ? settings.flag('quote.identifiers')
       : settings.text('quote.sql.identifiers') === 'always',
   }
+}
+
+function readTableFormat(settings: Settings, isDebezium: boolean): string {
+  return (isDebezium && settings.text('collection.name.format')) || settings.text('table.name.format')
+}
+
+function toTableNamer(settings: Settings, isDebezium: boolean): (topic: string) => string {
+  const format = readTableFormat(settings, isDebezium)
+  const replaced = isDebezium ? /\./g : settings.flag('table.name.normalize') ? /\W/g : null
+  return (topic) =>
+    format.replaceAll('${topic}', () => (replaced === null ? topic : topic.replace(replaced, '_')))
+}
+
+/** Finds the tables that the config names, that do not exist, and that the sink will not create. */
+async function findMissingTables(
+  settings: Settings,
+  context: PluginContext,
+  isDebezium: boolean,
+): Promise<Finding[]> {
+  const options = readOptions(settings, isDebezium)
+  const usesTopic = readTableFormat(settings, isDebezium).includes('${topic}')
+  if (options.createsTables || options.hasTablesOfEvents || (usesTopic && routesTopics(settings.config)))
+    return []
+  const names = new Set((usesTopic ? settings.list('topics') : ['']).map(toTableNamer(settings, isDebezium)))
+  if (names.size === 0) return []
+  const database = await openExistingDatabase(settings, context)
+  const findings: Finding[] = []
+  try {
+    for (const name of names)
+      if (
+        database === null ||
+        (await findTable(database, toTableName(database, name, options), options)).columns.length === 0
+      )
+        findings.push({
+          level: 'error',
+          isMistake: true,
+          text: `The table ${name} does not exist, and the sink would not create it.`,
+          fix: `Create the table, name another one in table.name.format, or set ${isDebezium ? 'schema.evolution=basic' : 'auto.create=true'}.`,
+        })
+  } finally {
+    await database?.close()
+  }
+  return findings
 }
 
 /** The key must not bring back a field that a transform has removed from the value, renamed or masked. */
@@ -252,6 +301,7 @@ export const JDBC_SINKS: readonly SinkPlugin[] = [
       readOptions(settings, isDebezium)
       return checkDatabase(settings, context, 'write')
     },
+    inspect: (settings, context) => findMissingTables(settings, context, isDebezium),
     hides: (settings) => ({
       part: 'row',
       names: (isDebezium ? settings.list('field.exclude.list') : []).map((entry) =>

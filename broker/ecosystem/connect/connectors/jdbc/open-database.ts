@@ -1,6 +1,6 @@
 /** Opens the database of a JDBC URL. */
 
-import { ConfigError } from '../../errors.ts'
+import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'
 import type { Database } from './database.ts'
@@ -48,8 +48,7 @@ export async function openDatabase(
   context: PluginContext,
   access: 'read' | 'write',
 ): Promise<Database> {
-  const text = settings.text(URL_SETTING)
-  const [, sqliteFile] = /^jdbc:sqlite:(?:file:)?([^?]+)$/i.exec(text) ?? []
+  const sqliteFile = readSqliteFile(settings)
   if (sqliteFile !== undefined) return openSqliteDatabase(context.allowPath(URL_SETTING, sqliteFile), access)
   const { isPostgres, address } = readServerUrl(settings, context)
   return isPostgres
@@ -57,10 +56,18 @@ export async function openDatabase(
     : openMysqlDatabase(address, context)
 }
 
+/** Opens a database to read its tables. Returns null for an SQLite file that does not exist. */
+export function openExistingDatabase(settings: Settings, context: PluginContext): Promise<Database | null> {
+  return openDatabase(settings, context, 'read').catch((error: unknown) => {
+    if (error instanceof RetriableError && readSqliteFile(settings) !== undefined) return null
+    throw error
+  })
+}
+
 /** Logs in once, so that a wrong password is an error of the config. @throws ConfigError. */
 export async function checkDatabase(settings: Settings, context: PluginContext, access: 'read' | 'write') {
   readTimeZone(settings)
-  const [, sqliteFile] = /^jdbc:sqlite:(?:file:)?([^?]+)$/i.exec(settings.text(URL_SETTING)) ?? []
+  const sqliteFile = readSqliteFile(settings)
   // Validation must not create the file.
   if (sqliteFile !== undefined && access === 'write') return void context.allowPath(URL_SETTING, sqliteFile)
   const database = await openDatabase(settings, context, access).catch((cause: Error) =>
@@ -69,4 +76,8 @@ export async function checkDatabase(settings: Settings, context: PluginContext, 
     ),
   )
   return database.close()
+}
+
+function readSqliteFile(settings: Settings): string | undefined {
+  return /^jdbc:sqlite:(?:file:)?([^?]+)$/i.exec(settings.text(URL_SETTING))?.[1]
 }

@@ -1,6 +1,6 @@
 /** Turns the records of a JDBC sink into the changes of rows. */
 
-import { DataError } from '../../../../serde/model/data-error.ts'
+import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import {
   type Data,
   type Field,
@@ -15,6 +15,7 @@ import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import type { TimeZone } from '../../../../serde/values/time-zone.ts'
 import type { SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition } from '../../settings.ts'
+import { hasEnvelopeFields, isChangeRecord, type SchemaOutline } from '../debezium/change-records.ts'
 
 /** The default keeps the behaviour of Java. A new sink that appends rows gets `true` from `completeConfig`. */
 export const KEY_COLUMNS_SETTING = {
@@ -45,6 +46,8 @@ export interface SinkOptions {
   readonly zone: TimeZone
   /** Receives each delete or truncate that the settings leave out. @throws DataError if they forbid that. */
   readonly onIgnored: (action: 'delete' | 'truncate', topic: string) => void
+  /** The settings that would apply changes by key, if the sink appends only because its topics seemed to contain none. */
+  readonly settingsByKey: string | null
   readonly deletesRows: boolean
   readonly truncatesTables: boolean
   /** True to fail instead of applying a truncate that can remove the wrong rows. */
@@ -78,8 +81,12 @@ export interface RowChange {
   readonly unavailableCells: readonly Cell[]
 }
 
-/** Returns null for a record that changes nothing. @throws DataError. */
+/** Returns null for a record that changes nothing. @throws DataError, or ConnectError if no record can be written. */
 export function toRowChange(record: SinkRecord, options: SinkOptions): RowChange | null {
+  if (options.settingsByKey !== null && isChangeRecord(toOutline(record.key), toOutline(record.value)))
+    throw new ConnectError(
+      `The topic ${record.origin.topic} contains the changes of a table, but the sink appends each record as a new row. To keep a copy of the table, set ${options.settingsByKey}. To keep a row for each change, set insert.mode=insert.`,
+    )
   const { action, row } = readValue(record.value, options)
   if (
     options.readsEnvelopes &&
@@ -111,6 +118,11 @@ export function toRowChange(record: SinkRecord, options: SinkOptions): RowChange
   }
 }
 
+function toOutline({ value }: Data): SchemaOutline | null {
+  if (!(value instanceof Struct)) return value === null ? null : { name: '', fieldNames: [] }
+  return { name: value.schema.name ?? '', fieldNames: value.schema.fields.map(({ name }) => name) }
+}
+
 function readValue(
   { schema, value }: Data,
   options: SinkOptions,
@@ -120,8 +132,7 @@ function readValue(
     throw new DataError(
       `The JDBC sink needs values with the schema of a struct, but this one ${schema === null ? 'has no schema' : `is of type ${schema.type}`}. Use Avro, or JSON with schemas.enable=true.`,
     )
-  const isEnvelope = ['op', 'after', 'source'].every((name) => findField(value.schema, name) >= 0)
-  if (!isEnvelope) return { action: 'write', row: value }
+  if (!hasEnvelopeFields(value.schema.fields.map(({ name }) => name))) return { action: 'write', row: value }
   if (!options.readsEnvelopes)
     throw new DataError(
       'The value is a change event of Debezium. Add the transform io.debezium.transforms.ExtractNewRecordState, or use io.debezium.connector.jdbc.JdbcSinkConnector.',

@@ -23,6 +23,16 @@ export function toCreateTable(database: Database, name: TableName, parts: readon
   return `CREATE TABLE ${table} (${parts.join(', ')})${comment[database.dialect]}`
 }
 
+/** Splits the name of a table into its parts, as the database sees them. */
+export function toTableName(
+  { dialect }: Database,
+  text: string,
+  { keepsLetterCase }: { readonly keepsLetterCase: boolean },
+): TableName {
+  if (dialect === 'sqlite') return [text]
+  return (keepsLetterCase || dialect === 'mysql' ? text : text.toLowerCase()).split('.')
+}
+
 /**
  * Returns the table with this name, or else the only one whose name differs in letter case. If a sink has created that
  * table, it belongs to another topic, so it is left to a sink that cannot create its own.

@@ -18,6 +18,7 @@ import {
   listNullKeys,
   type Table,
   toCreateTable,
+  toTableName,
 } from './sink-tables.ts'
 import { toColumn, toSqlValue } from './sql-values.ts'
 import type { StaleRows } from './stale-rows.ts'
@@ -269,11 +270,7 @@ export class TableWriter {
     const database = this.#database
     const { createsTables, addsColumns } = this.#options
     const text = this.#toName(tableName)
-    let table = await findTable(
-      database,
-      database.dialect === 'sqlite' ? [text] : text.split('.'),
-      this.#options,
-    )
+    let table = await findTable(database, toTableName(database, tableName, this.#options), this.#options)
     const { name } = table
     const describe = async () => ({ name, columns: await database.describeTable(name) })
     const define = (cell: Cell, isKey = false) =>
