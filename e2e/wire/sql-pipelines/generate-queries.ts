@@ -56,6 +56,7 @@ export function generateQueries(
     items: ['s.id AS sale', 's.product_id AS product', 's.amount AS amount', 'sold', 'title'],
     rest: `FROM sales s ${pick(random, ['JOIN', 'LEFT JOIN'])} products p ON s.product_id = p.id`,
   })
+  const byProduct = toQuery('BY_PRODUCT', group({ item: 'product' }, 'FROM sold_items'))
   const queries: Query[] = [
     toQuery('FILTERED', {
       items: [...shop.orderKey, ...ORDER_COLUMNS, 'amount * 3 AS tripled'],
@@ -77,6 +78,20 @@ export function generateQueries(
       ),
     ),
     toQuery(
+      'BY_MONTH',
+      group(
+        {
+          placed_in: shop.isPostgres
+            ? `DATE_TRUNC('${pick(random, ['week', 'month', 'quarter'])}', placed)::date`
+            : 'YEAR(placed) * 100 + EXTRACT(MONTH FROM placed)',
+        },
+        'FROM orders',
+        shop.isPostgres
+          ? ['MAX(due - DATE(placed)) AS days', 'SUM(LENGTH(note)) FILTER (WHERE quantity > 1) AS letters']
+          : ['MAX(DATEDIFF(due, placed)) AS days', 'SUM(LENGTH(note)) AS letters'],
+      ),
+    ),
+    toQuery(
       'EXTREMES',
       group({ label: `COALESCE(tier, 'none')` }, 'FROM customers c JOIN orders o ON o.customer_id = c.id', [
         'MAX(due) AS last_due',
@@ -86,7 +101,7 @@ export function generateQueries(
     ),
     toQuery('STAR', {
       items: [...shop.orderKey.map((name) => `o.${name} AS ${name}`), 'name', 'title'],
-      rest: 'FROM orders o JOIN customers c ON o.customer_id = c.id LEFT JOIN products p ON o.customer_id = p.id',
+      rest: 'FROM orders o JOIN customers c ON o.customer_id = c.id LEFT JOIN products p ON o.product_id = p.id',
     }),
     joined,
     toQuery('LEFT_JOINED', join('LEFT JOIN')),
@@ -100,6 +115,7 @@ export function generateQueries(
         ),
       isStream: true,
     },
+    { ...byProduct, select: `WITH sold_items AS (${soldItems.select}) ${byProduct.select}` },
     {
       name: 'DAILY_SALES',
       statement: `CREATE TABLE daily_sales AS SELECT product_id, AS_VALUE(product_id) AS product,

@@ -6,6 +6,7 @@ import { pick, RANDOM } from '#broker/ecosystem/connect/testing/workloads/dialec
 export const TABLES = ['customers', 'orders', 'products', 'sales'] as const
 
 export interface Shop {
+  readonly isPostgres: boolean
   /** The columns of the primary key of `orders`. */
   readonly orderKey: readonly string[]
   /** False if amounts are PostgreSQL's `numeric` without a scale. */
@@ -55,7 +56,7 @@ export function generateShop(seed: number, options: ShopOptions): Shop {
     : [pick(random, ['datetime(3)', 'datetime(6)']), 'timestamp(3) NULL']
   const setup = [
     `CREATE TABLE customers (id ${idType} PRIMARY KEY, name varchar(80), tier varchar(10) DEFAULT 'basic')`,
-    `CREATE TABLE orders (id ${idType}, line smallint NOT NULL, customer_id ${idType}, status varchar(10) DEFAULT 'new',
+    `CREATE TABLE orders (id ${idType}, line smallint NOT NULL, customer_id ${idType}, product_id ${idType}, status varchar(10) DEFAULT 'new',
       quantity int DEFAULT 1, amount ${money} DEFAULT 5, due date, placed ${local} NOT NULL, paid ${zoned},
       note ${isPostgres ? 'text' : 'mediumtext'}, PRIMARY KEY (${orderKey.join()}))`,
     `CREATE TABLE products (id ${idType} PRIMARY KEY, title varchar(80))`,
@@ -65,7 +66,7 @@ export function generateShop(seed: number, options: ShopOptions): Shop {
     ...history.fill(rowCount),
   ]
   const steps = Array.from({ length: stepCount }, () => history.step())
-  return { orderKey, hasScale: scale !== null, setup, steps }
+  return { isPostgres, orderKey, hasScale: scale !== null, setup, steps }
 }
 
 /** The makers of literals for the columns that are no keys. */
@@ -83,6 +84,8 @@ function describeValues(
     orders: {
       // Some of these customers do not exist, or not yet.
       customer_id: orNull(() => toId(random.below(CUSTOMER_COUNT + 4))),
+      // Only MySQL finds a product by its id in upper case.
+      product_id: orNull(() => toId(random.below(PRODUCT_COUNT + 1)).replace('k', pick(random, ['k', 'K']))),
       status: orNull(oneOf(['new', 'new', 'paid', 'paid', 'sent', 'lost', ''])),
       // Two of the largest quantity overflow an int.
       quantity: orNull(() => String(pick(random, [0, 1, 2, 7, -3, 2_000_000_000]))),

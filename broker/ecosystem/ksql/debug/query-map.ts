@@ -144,9 +144,11 @@ export class QueryMap {
   }
 
   #storesOf(stage: Stage, node: StepNode): StoreView[] {
-    // The subscriptions of a join on a foreign key, and the older rows that joins need, are no rows of the user's.
+    // The subscriptions of a join on a foreign key, the older rows that joins need, and the notes of checks are no rows of the user's.
     const stores = node.stores.filter(
-      ({ kind }) => node.kind === 'stream-join' || (node.kind !== 'answer' && kind !== 'buffer'),
+      ({ kind }) =>
+        node.kind === 'stream-join' ||
+        (node.kind !== 'answer' && node.kind !== 'process' && kind !== 'buffer'),
     )
     return stores.map(({ name, kind }) => {
       if (node.kind !== 'stream-join')

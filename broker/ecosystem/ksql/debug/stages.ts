@@ -27,6 +27,7 @@ const KINDS: Readonly<Record<string, readonly [Stage['kind'], title: string]>> =
   'foreign-key-join': ['join', 'Join'],
   aggregate: ['aggregate', 'Aggregate'],
   filter: ['filter', 'Filter'],
+  process: ['filter', 'Check spelling'],
   'select-key': ['map', 'New key'],
   'flat-map-values': ['map', 'Explode'],
 }
@@ -80,12 +81,12 @@ function splitAtRepartitions(steps: readonly StepNode[]): (readonly StepNode[])[
 
 function labelOf(
   steps: readonly StepNode[],
-  { query, sources }: Outline,
+  { query }: Outline,
   sinkName: string,
 ): Pick<Stage, 'kind' | 'title' | 'span'> {
   const span = steps[0]?.span ?? { start: 0, end: 0 }
-  const source = sources.find(({ source: { name } }) => steps[0]?.name === `source-${name}`)?.source
-  if (source !== undefined) return { kind: 'source', title: source.name, span }
+  const [, sourceName] = /^source-(.*)/s.exec(steps[0]?.name ?? '') ?? []
+  if (sourceName !== undefined) return { kind: 'source', title: sourceName, span }
   if (steps.at(-1)?.source) return { kind: 'repartition', title: 'Repartition', span }
   const [kind, title] = steps.map((step) => KINDS[step.kind]).findLast(Boolean) ?? ['sink', sinkName]
   if (kind === 'sink') return { kind, title, span: steps.find(({ name }) => name === 'select')?.span ?? span }

@@ -84,6 +84,11 @@ it.each(CAPTURES.map((options, seed) => ({ seed, ...options })))(
       SWAPPED: 'SELECT u.k, COUNT(*) AS n FROM u JOIN t ON t.b = u.id GROUP BY 1',
       STAR: 'SELECT t.id, u.k, v.a FROM t JOIN u ON t.b = u.id LEFT JOIN v ON u.b = v.id',
       FILTERED_JOIN: 'SELECT t.id, u.k FROM t JOIN u ON u.k = t.k AND t.b = u.id AND u.a > 0',
+      PICKED:
+        'SELECT UPPER(k) AS kind, COUNT(*) FILTER (WHERE a > 0) AS n, SUM(b) FILTER (WHERE a < 0) AS s FROM t GROUP BY 1',
+      BY_B: 'SELECT b, COUNT(*) AS n FROM t GROUP BY b',
+      NAMED: 'SELECT by_b.b, n, v.k FROM by_b LEFT JOIN v ON by_b.b = v.id',
+      BOTH_SUMS: 'SELECT sums.k, sums.n, high FROM sums LEFT JOIN extremes ON sums.k = kind',
       COUNTS: 'SELECT n, COUNT(*) AS groups FROM sums GROUP BY n',
     }
     const random = new SeededRandom(seed)
@@ -215,6 +220,96 @@ it('stops at groups that MySQL would merge', async () => {
   ])
   await tables.run(`CREATE TABLE merged AS ${query('LCASE(shop)')}`)
   expect(await tables.rowsOf('MERGED')).toEqual([['a', 4]])
+})
+
+it('remembers the spellings of groups when its query starts again', async () => {
+  const { tables, sell } = await captureSales({ connector: 'mariadb' })
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  const statement = 'TABLE r AS SELECT shop, COUNT(*) AS n FROM sales GROUP BY shop'
+  await tables.run(`CREATE ${statement}`)
+  expect(await tables.rowsOf('R')).toEqual([['a', 3]])
+  await tables.run(`CREATE OR REPLACE ${statement}`)
+  await sell('c', [4, 'Á', 2, 0])
+  expect(await failureOf(tables.rowsOf('R'))).toContain('into one group')
+})
+
+it.each([0, 1, 2])('joins texts as MySQL does, like NOCASE in SQLite: seed %i', async (seed) => {
+  const random = new SeededRandom(seed)
+  const spell = (word: string) => (random.below(2) === 0 ? word : word.toUpperCase())
+  const anyWord = () => 'abcd'.charAt(random.below(4))
+  using database = new DatabaseSync(':memory:')
+  const tables = new CapturedTables({ connector: 'mariadb', converter: seed === 0 ? 'AVRO' : 'envelope' })
+  const changers = []
+  for (const name of ['t', 'u']) {
+    database.exec(`CREATE TABLE ${name} (code TEXT COLLATE NOCASE PRIMARY KEY, other TEXT COLLATE NOCASE)`)
+    const write = await tables.capture(name, { code: { type: 'string' }, other: text })
+    const change = async () => {
+      const row = [spell(anyWord()), spell(anyWord())]
+      for (const { code } of database
+        .prepare(`DELETE FROM ${name} WHERE code = ? RETURNING code`)
+        .all(row[0] ?? ''))
+        await write('d', [String(code)])
+      database.prepare(`INSERT INTO ${name} VALUES (?, ?)`).run(...row)
+      await write('c', row)
+    }
+    await change()
+    await tables.run(`CREATE TABLE ${name} WITH (KAFKA_TOPIC = '${name}')`)
+    changers.push(change)
+  }
+  const queries = ['JOIN u ON t.other = u.code', 'LEFT JOIN u ON t.code = u.code'].map(
+    (join) => `SELECT t.code, u.code AS partner, u.other FROM t ${join}`,
+  )
+  queries.push('SELECT u.code, t.code AS partner, t.other FROM t RIGHT JOIN u ON t.code = u.code')
+  for (const [index, query] of queries.entries()) await tables.run(`CREATE TABLE r${index} AS ${query}`)
+  const expectRows = async (name: string, query: string) =>
+    expect(sorted(await tables.rowsOf(name)), query).toEqual(
+      sorted(database.prepare(query).all().map(Object.values)),
+    )
+  for (let step = 0; step < 20; step++) {
+    await changers[random.below(2)]?.()
+    for (const [index, query] of queries.entries()) await expectRows(`R${index}`, query)
+  }
+  database.exec('CREATE TABLE s (id INT, word TEXT COLLATE NOCASE)')
+  const write = await tables.capture('s', { id, word: text })
+  for (let key = 0; key < 12; key++) {
+    const row = [key, spell(anyWord())]
+    database.prepare('INSERT INTO s VALUES (?, ?)').run(...row)
+    await write('c', row)
+  }
+  await tables.run("CREATE STREAM s WITH (KAFKA_TOPIC = 's')")
+  for (const [name, key] of Object.entries({ OWN: 'word', OTHER: 'code' })) {
+    const query = `SELECT ${key}, id, other FROM s JOIN u ON word = code`
+    await tables.run(`CREATE STREAM ${name} AS ${query}`)
+    await expectRows(name, query)
+  }
+})
+
+it('stops a join at keys that only a binary collation tells apart', async () => {
+  const { tables } = await captureSales({ connector: 'mariadb' })
+  const open = await tables.capture('shop', { name: { type: 'string' }, city: text })
+  await open('r', ['a', 'Oslo'])
+  await open('r', ['A', 'Bern'])
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  await tables.run("CREATE TABLE shops WITH (KAFKA_TOPIC = 'shop')")
+  const query = 'SELECT id, city FROM sales JOIN shops ON shop = name WHERE id = 1'
+  await tables.run(`CREATE TABLE r AS ${query}`)
+  const message = await failureOf(tables.rowsOf('R'))
+  expect(await followAdvice(tables, message, query)).toEqual([[1, 'Oslo']])
+})
+
+it.each([
+  ["DATE_TRUNC('week', sold)", 18 * DAY_MS],
+  ["DATE_TRUNC('quarter', DATE '1969-12-31')::date", -92],
+  ['EXTRACT(DOW FROM sold) * 100 + DAY(sold)', 321],
+  ["DATE(sold) - DATE '1969-12-31'", 21],
+  ["DATEDIFF(TIMESTAMP '1970-01-20T23:59', sold)", -1],
+  ["TIMESTAMPDIFF(DAY, sold, TIMESTAMP '1970-01-20T00:01')", 0],
+  ["LENGTH('é😀')", 2],
+])('computes %s', async (expression, expected) => {
+  const { tables } = await captureSales()
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  await tables.run(`CREATE TABLE r AS SELECT id, ${expression} AS n FROM sales WHERE id = 1`)
+  expect(await tables.rowsOf('R')).toEqual([[1, expected]])
 })
 
 /** Runs the query with the setting that the message advises. */
@@ -371,6 +466,36 @@ describe.each([
     },
   )
 
+  it.each([
+    ['u', 'updated'],
+    ['d', 'deleted'],
+  ] as const)('stops the total of a derived stream at the change %s', async (operation, cause) => {
+    const { tables, sell } = await captureSales(options)
+    await tables.run(`CREATE STREAM sales WITH (KAFKA_TOPIC = 'sale'${formats})`)
+    await tables.run('CREATE STREAM large AS SELECT * FROM sales WHERE cents > 10')
+    await tables.run('CREATE STREAM by_shop AS SELECT shop, cents FROM large PARTITION BY shop')
+    await tables.run(SUM.replace('sales', 'by_shop'))
+    expect(await tables.rowsOf('R')).toEqual([['a', 50]])
+    // The filter hides this change from the derived streams.
+    await sell(operation, [2, 'a', 1, 0])
+    const message = await failureOf(tables.rowsOf('R'))
+    expect(message).toContain(`A row was ${cause}`)
+    expect(message).toContain("CREATE TABLE SALES_TABLE WITH (KAFKA_TOPIC = 'sale');")
+  })
+
+  it('stops a left join at a row that it has missed, and at no other', async () => {
+    const { tables } = await captureSales(options)
+    const open = await tables.capture('shop', { name: { type: 'string' }, city: text })
+    await open('r', ['b', 'Bern'])
+    await tables.run(`CREATE STREAM sales WITH (KAFKA_TOPIC = 'sale'${formats})`)
+    await tables.run("CREATE TABLE shops WITH (KAFKA_TOPIC = 'shop')")
+    await tables.run('CREATE STREAM r AS SELECT shop, id, city FROM sales LEFT JOIN shops ON shop = name')
+    await open('r', ['c', 'Cork'])
+    expect(await tables.rowsOf('R')).toEqual([1, 2, 3].map((key) => ['a', key, null]))
+    await open('r', ['a', 'Oslo'])
+    expect(await failureOf(tables.rowsOf('R'))).toContain('arrived after a record had been joined without it')
+  })
+
   it('is joined with a row that is captured after it', async () => {
     const { tables } = await captureSales(options)
     const open = await tables.capture('shop', { name: { type: 'string' }, city: text })
@@ -380,4 +505,26 @@ describe.each([
     await tables.run('CREATE STREAM r AS SELECT shop, id, city FROM sales JOIN shops ON shop = name')
     expect(await tables.rowsOf('R')).toEqual([1, 2, 3].map((key) => ['a', key, 'Oslo']))
   })
+})
+
+it('keeps the events of an application for a snapshot that has not started, but not for later rows', async () => {
+  const tables = new CapturedTables()
+  const open = await tables.capture('shop', { name: { type: 'string' }, city: text })
+  await tables.run(
+    "CREATE TABLE shops (name STRING PRIMARY KEY, city STRING) WITH (KAFKA_TOPIC = 'shop', CAPTURED = true)",
+  )
+  await tables.run(
+    "CREATE STREAM visits (shop STRING) WITH (KAFKA_TOPIC = 'visit', VALUE_FORMAT = 'JSON', PARTITIONS = 1)",
+  )
+  await tables.run('CREATE STREAM r AS SELECT shop, city FROM visits JOIN shops ON shop = name')
+  for (const shop of ['a', 'b']) {
+    await tables.cluster.produce({
+      topic: 'visit',
+      key: null,
+      value: Buffer.from(JSON.stringify({ shop })),
+      timestampMs: 0,
+    })
+    await open('r', [shop, 'Oslo'])
+  }
+  expect(await tables.rowsOf('R')).toEqual([['a', 'Oslo']])
 })

@@ -4,6 +4,7 @@ import { createSchema, FORMATS, inferColumns } from '../formats/formats.ts'
 import type { CreateAsSelect, InsertSelect, Query } from '../language/ast.ts'
 import { parseStatement } from '../language/parse-statement.ts'
 import { quoteName } from '../language/suggest-name.ts'
+import { COUNT_CHANGES_SETTING, findChangeStreams } from '../plan/count-rows-once.ts'
 import {
   captureOf,
   columnsOf,
@@ -14,7 +15,7 @@ import {
 } from '../plan/data-source.ts'
 import { describeGracePeriod, showGracePeriod } from '../plan/grace-period.ts'
 import { joinDelayMsOf } from '../plan/join-delay.ts'
-import type { PlanContext } from '../plan/plan-context.ts'
+import { type PlanContext, readFlag } from '../plan/plan-context.ts'
 import {
   formatColumns,
   type PersistentPlan,
@@ -108,7 +109,12 @@ export async function createAsSelect(
     ...((existing === undefined || existing.joinDelayMs !== undefined) && {
       joinDelayMs: joinDelayMsOf(body.analyzed),
     }),
-    capture: capture && { ...capture, isUnordered: capture.isUnordered || clause.timestamp() !== null },
+    capture: capture && {
+      ...capture,
+      isUnordered: capture.isUnordered || clause.timestamp() !== null,
+      ...(kind === 'STREAM' &&
+        !readFlag(properties, COUNT_CHANGES_SETTING) && { changeStreams: findChangeStreams(body.analyzed) }),
+    },
     sql,
   }
   const fromTopic = await environment.describeTopic(from.topic)

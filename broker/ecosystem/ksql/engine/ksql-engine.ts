@@ -148,8 +148,7 @@ export class KsqlEngine {
         `The query ${creator.id}, which keeps this table, cannot run: ${creator.planError}`,
         span,
       )
-    if (creator?.plan.view)
-      return planTablePull(analyzed, context, { queryId: creator.id, view: creator.plan.view })
+    if (creator?.plan.view) return planTablePull(analyzed, { queryId: creator.id, view: creator.plan.view })
     const name = quoteName(source.name)
     throw new KsqlError(
       `No query keeps the rows of ${name} for a pull query. Add EMIT CHANGES, or use a table from CREATE SOURCE TABLE or CREATE TABLE … AS SELECT * FROM ${name}.`,

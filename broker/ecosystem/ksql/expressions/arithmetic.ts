@@ -6,7 +6,15 @@ import { widenNumbers } from '../types/cast.ts'
 import { digitsOf } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { addExactly, checkBigint, checkDouble, checkInteger } from '../types/overflow.ts'
-import { decimalOf, formatType, isNumeric, type SqlType, type SqlValue, STRING } from '../types/sql-type.ts'
+import {
+  decimalOf,
+  formatType,
+  INTEGER,
+  isNumeric,
+  type SqlType,
+  type SqlValue,
+  STRING,
+} from '../types/sql-type.ts'
 import { untyped } from '../types/value-parts.ts'
 import type { Scope } from './scope.ts'
 import { convertTerm, NULL_OPERAND, type Term } from './term.ts'
@@ -53,7 +61,7 @@ const DOUBLE_OPERATIONS: Operations<number> = {
 export function compileArithmetic(
   { operator, span }: Pick<ExpressionOf<'arithmetic'>, 'operator' | 'span'>,
   [left, right]: readonly [Term, Term],
-  { followsSql, followsMysql }: Scope,
+  { followsSql, followsMysql }: Pick<Scope, 'followsSql' | 'followsMysql'>,
 ): Term {
   if (operator === '+' && left.type.kind === 'STRING' && right.type.kind === 'STRING') {
     const join = untyped((first: string | null, second: string | null) =>
@@ -61,6 +69,22 @@ export function compileArithmetic(
     )
     return { type: STRING, span, evaluate: (row) => join(left.evaluate(row), right.evaluate(row)) }
   }
+  // PostgreSQL counts the days between dates, which are stored as numbers of days.
+  if (
+    followsSql &&
+    !followsMysql &&
+    operator === '-' &&
+    left.type.kind === 'DATE' &&
+    right.type.kind === 'DATE'
+  )
+    return compileArithmetic(
+      { operator, span },
+      [
+        { ...left, type: INTEGER },
+        { ...right, type: INTEGER },
+      ],
+      {},
+    )
   if (!isNumeric(left.type) || !isNumeric(right.type))
     throw new KsqlError(
       `The operator ${operator} cannot combine ${formatType(left.type)} and ${formatType(right.type)}.`,

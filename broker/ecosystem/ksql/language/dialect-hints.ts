@@ -29,6 +29,7 @@ const FUNCTIONS = toMap({
   PARSE_TIMESTAMP: 'TO_TIMESTAMP STRPTIME',
   IFNULL: 'NVL ISNULL',
   'CASE WHEN': 'IF IIF',
+  'FORMAT_TIMESTAMP, or a WINDOW': 'DATE_TRUNC DATE_PART',
   EXPLODE: 'UNNEST',
   COLLECT_LIST: 'ARRAY_AGG',
   EXTRACTJSONFIELD: 'JSON_EXTRACT JSON_VALUE',
@@ -54,6 +55,8 @@ export function hintAtSyntax(peek: (ahead: number) => Token): string {
     return ' A streaming query cannot sort. Use TOPK, or sort with snapshot SQL.'
   if ((found === 'SELECT' && previous === '(') || (found === '(' && next === 'SELECT'))
     return ' There are no subqueries. Create a stream or table from the inner query first.'
+  if (found === 'DISTINCT' && previous === 'SELECT')
+    return ' To list each value once, select the columns and COUNT(*), and group by the columns.'
   if (found === 'UNION')
     return ' To merge streams, write each one into the same stream with INSERT INTO … SELECT.'
   if (found === 'UPDATE' || (found === 'DELETE' && next === 'FROM'))

@@ -1,5 +1,5 @@
 /** Reads expressions by precedence climbing. */
-import type { ComparisonOperator, Expression, WhenClause } from './ast.ts'
+import type { ComparisonOperator, Expression, FunctionCall, WhenClause } from './ast.ts'
 import { childrenOf } from './expression-tree.ts'
 import { acceptLiteral, normalizeDecimal, readType, timeUnitOf } from './parse-type.ts'
 import { isName, type TokenReader } from './token-reader.ts'
@@ -21,7 +21,9 @@ const OPERATOR_LEVELS = new Map<string, number>([
   ['%', Level.product],
 ])
 
-const TAKES_TIME_UNIT = /^(DATE|TIME|TIMESTAMP)(ADD|SUB)$/
+const TAKES_TIME_UNIT = /^(DATE|TIME|TIMESTAMP)(ADD|SUB)$|^TIMESTAMPDIFF$/
+/** The aggregate functions that ignore NULL, so that FILTER can replace the other values with it. */
+const TAKES_FILTER = /^(COUNT|COUNT_DISTINCT|SUM|AVG|MIN|MAX)$/
 
 /** Reads an expression. It stops before `->*`. */
 export function readExpression(reader: TokenReader): Expression {
@@ -134,6 +136,11 @@ class ExpressionParser {
       } else if (reader.isAt('->') && !reader.isAt('*', 1)) {
         reader.next()
         base = { kind: 'field', base, name: reader.name().text, span: reader.spanFrom(start) }
+      } else if (reader.isAt('::')) {
+        reader.next()
+        base = { kind: 'cast', operand: base, type: readType(reader), span: reader.spanFrom(start) }
+      } else if (base.kind === 'call' && reader.isAt('FILTER') && reader.isAt('(', 1)) {
+        base = this.#readFilter(base)
       } else if (reader.isAt('AT')) {
         reader.expect('AT TIME ZONE')
         const zone = this.#readPrimary()
@@ -146,6 +153,25 @@ class ExpressionParser {
         }
       } else return base
     }
+  }
+
+  #readFilter(call: FunctionCall): Expression {
+    const reader = this.#reader
+    if (!TAKES_FILTER.test(call.name) || call.arguments.length > 1)
+      throw reader.error('FILTER is available only for COUNT, SUM, AVG, MIN and MAX.', reader.peek().span)
+    reader.expect('FILTER ( WHERE')
+    const when = this.read()
+    reader.expect(')')
+    const span = reader.spanFrom(call.span.start)
+    const [result = { kind: 'integer', value: 1, span } as const] = call.arguments
+    const value: Expression = {
+      kind: 'case',
+      operand: null,
+      branches: [{ when, result }],
+      otherwise: null,
+      span,
+    }
+    return { ...call, arguments: [value], span }
   }
 
   #readPrimary(): Expression {
@@ -195,6 +221,15 @@ class ExpressionParser {
       const type = readType(reader)
       reader.expect(')')
       return { kind: 'cast', operand, type, span: reader.spanFrom(start) }
+    }
+    if (word === 'EXTRACT' && reader.isAt('(', 1) && reader.isAt('FROM', 3)) {
+      reader.expect('EXTRACT (')
+      const { text: value, span } = reader.next()
+      reader.expect('FROM')
+      const time = this.read()
+      reader.expect(')')
+      const unit: Expression = { kind: 'string', value, span }
+      return { kind: 'call', name: 'DATE_PART', arguments: [unit, time], span: reader.spanFrom(start) }
     }
     if (word === 'ARRAY' && reader.accept('ARRAY [')) {
       return { kind: 'array', items: reader.listUntil(']', () => this.read()), span: reader.spanFrom(start) }

@@ -15,7 +15,7 @@ const WORD = /[A-Za-z_][\w@]*/y
 const NUMBER = /(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?/y
 const WORD_REST = /[\w@]+/y
 const VARIABLE = /\$\{[A-Za-z_][\w@]*\}/y
-const SYMBOL = /:=|->|=>|\|\||<>|!=|<=|>=|[-+*/%=<>(),.;[\]]/y
+const SYMBOL = /::|:=|->|=>|\|\||<>|!=|<=|>=|[-+*/%=<>(),.;[\]]/y
 
 /** Returns the tokens in a part of the text, without comments. The last token has the kind `end`. */
 export function tokenize(text: string, range: Span = { start: 0, end: text.length }): Token[] {

@@ -3,8 +3,9 @@ import type { ColumnReference, Expression, Join, Query, SourceKind } from '../la
 import { findNodes, fingerprintOf } from '../language/expression-tree.ts'
 import { quoteName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
-import { captureOf, columnsOf } from './data-source.ts'
-import { columnReference } from './plan-context.ts'
+import { containsType } from '../types/sql-type.ts'
+import { columnsOf } from './data-source.ts'
+import { columnReference, type PlanContext } from './plan-context.ts'
 import type { QueryNames, QuerySource } from './resolve-names.ts'
 
 /** One join. The left side is the result of all joins before it. */
@@ -14,6 +15,8 @@ export interface JoinStep {
   readonly leftKey: Expression
   readonly rightKey: Expression
   readonly isForeignKey: boolean
+  /** True if the keys contain texts that MySQL compares without their letter case and accents. */
+  readonly ignoresCase: boolean
   /** Whether a side's key is its join expression already. */
   readonly isLeftKeyed: boolean
   readonly isRightKeyed: boolean
@@ -38,7 +41,7 @@ export function includesExpression(list: readonly Expression[], expression: Expr
 }
 
 /** @throws KsqlError */
-export function analyzeJoins(query: Query, names: QueryNames): JoinStep[] {
+export function analyzeJoins(query: Query, names: QueryNames, context: PlanContext): JoinStep[] {
   const [first] = names.sources
   const steps: JoinStep[] = []
   let keyExpressions: readonly Expression[] = singleKeyOf(first)
@@ -46,22 +49,39 @@ export function analyzeJoins(query: Query, names: QueryNames): JoinStep[] {
     const right = names.getSource(clause.relation.alias, clause.span)
     const { leftKey, rightKey } = splitCondition(clause, { names, leftCount: index + 1 })
     const hasWholeKey = first.source.kind === 'TABLE' && listsWholeKey(rightKey, right)
-    const isLeftKeyed = !hasWholeKey && includesExpression(keyExpressions, leftKey)
-    const isRightKeyed = hasWholeKey || includesExpression(singleKeyOf(right), rightKey)
+    // MySQL has no full join.
+    const ignoresCase =
+      context.ignoresCase === true &&
+      (first.source.kind === 'STREAM' || !/RIGHT|OUTER/.test(clause.type)) &&
+      right.source.window === null &&
+      containsType(names.typeOf(rightKey, context), ({ kind }) => kind === 'STRING')
+    const isLeftKeyed = !hasWholeKey && !ignoresCase && includesExpression(keyExpressions, leftKey)
+    const isRightKeyed =
+      (right.source.kind === 'TABLE' || !ignoresCase) &&
+      (hasWholeKey || includesExpression(singleKeyOf(right), rightKey))
     const isForeignKey = first.source.kind === 'TABLE' && !isLeftKeyed
     if (clause.type === 'OUTER') keyExpressions = []
     else if (!isForeignKey) keyExpressions = [...(isLeftKeyed ? keyExpressions : [leftKey]), rightKey]
-    const step = { clause, right, leftKey, rightKey, isForeignKey, isLeftKeyed, isRightKeyed, keyExpressions }
+    const step = {
+      clause,
+      right,
+      leftKey,
+      rightKey,
+      isForeignKey,
+      ignoresCase,
+      isLeftKeyed,
+      isRightKeyed,
+      keyExpressions,
+    }
     checkKinds(step, first.source.kind)
-    if (isForeignKey)
-      checkForeignKey(step, { first, isAllowed: index === 0 || captureOf(names.sources)?.isTyped === true })
+    if (isForeignKey) checkForeignKey(step, { first, isAllowed: index === 0 || context.followsSql === true })
     else checkCoPartitioning(step, first)
     steps.push(step)
   }
   return steps
 }
 
-/** True if the first join of two tables follows a foreign key from right to left, and keeps no row of the left table without a partner. */
+/** True if the first join of two tables is a right join, or an inner join that follows a foreign key from right to left. */
 export function canSwapFirstJoin({ joins: [clause] }: Query, names: QueryNames): boolean {
   const [left, right] = names.sources
   if (clause === undefined || right === undefined || /LEFT|OUTER/.test(clause.type)) return false
@@ -69,7 +89,7 @@ export function canSwapFirstJoin({ joins: [clause] }: Query, names: QueryNames):
   return (
     [left, right].every(({ source }) => source.kind === 'TABLE') &&
     includesExpression(singleKeyOf(left), leftKey) &&
-    !includesExpression(singleKeyOf(right), rightKey)
+    (clause.type === 'RIGHT' || !includesExpression(singleKeyOf(right), rightKey))
   )
 }
 

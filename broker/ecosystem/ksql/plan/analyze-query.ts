@@ -6,7 +6,8 @@ import { childrenOf, findNodes, fingerprintOf, rewrite } from '../language/expre
 import { quoteName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { analyzeJoins, includesExpression, isColumn, type JoinStep } from './analyze-joins.ts'
-import { WINDOW_COLUMNS } from './data-source.ts'
+import { captureOf, WINDOW_COLUMNS } from './data-source.ts'
+import { withDatabaseRules } from './database-rules.ts'
 import { rewriteDatabaseSpellings } from './database-spellings.ts'
 import { columnReference, type PlanContext, scopeOf } from './plan-context.ts'
 import { QueryNames } from './resolve-names.ts'
@@ -15,6 +16,8 @@ import { expandSelectList, type SelectedColumn } from './select-list.ts'
 /** A query whose expressions have resolved names. */
 export interface AnalyzedQuery {
   readonly query: Query
+  /** Includes the rules of the database from which the sources are captured. */
+  readonly context: PlanContext
   readonly names: QueryNames
   readonly joins: readonly JoinStep[]
   /** The column that the joins add if their key is no column of a source. */
@@ -34,12 +37,13 @@ export interface AnalyzedQuery {
 /** @throws KsqlError */
 export function analyzeQuery(
   written: Query,
-  context: PlanContext,
+  outerContext: PlanContext,
   { isPersistent }: { readonly isPersistent: boolean },
 ): AnalyzedQuery {
-  const query = rewriteDatabaseSpellings(written, context)
+  const context = withDatabaseRules(outerContext, captureOf(new QueryNames(written, outerContext).sources))
+  const query = context.followsSql ? rewriteDatabaseSpellings(written, context) : written
   const names = new QueryNames(query, context)
-  const joins = analyzeJoins(query, names)
+  const joins = analyzeJoins(query, names, context)
   const lastJoin = joins.at(-1)
   const addsKey = lastJoin !== undefined && !lastJoin.isForeignKey && !lastJoin.keyExpressions.some(isColumn)
   const joinKey = addsKey ? columnReference(null, names.joinKeyName, lastJoin.clause.on.span) : null
@@ -89,6 +93,7 @@ export function analyzeQuery(
   }
   const analyzed = {
     query,
+    context,
     names,
     joins,
     joinKey,

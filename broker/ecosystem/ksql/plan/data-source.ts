@@ -31,6 +31,13 @@ export interface TimestampColumn {
   readonly format: string | null
 }
 
+/** A stream with a record for each change of a captured table. */
+export interface ChangeStream {
+  readonly name: string
+  readonly topic: string
+  readonly isTyped: boolean
+}
+
 /** What is known about records that come from a captured database table, directly or through queries. */
 export interface Capture {
   /** The columns are those of the table, and queries follow SQL's rules instead of ksqlDB's. */
@@ -43,6 +50,8 @@ export interface Capture {
   readonly isMysql?: boolean
   /** All columns of the table when a typed source was declared, by which a renamed column is found. */
   readonly columnNames?: readonly string[]
+  /** The streams from which this one is computed. An aggregation watches them, because it cannot recognise an update here. */
+  readonly changeStreams?: readonly ChangeStream[]
 }
 
 /** A stream or table. */

@@ -8,7 +8,6 @@ import { QueryNames } from './resolve-names.ts'
 /** @throws KsqlError */
 export function rewriteDatabaseSpellings(written: Query, context: PlanContext): Query {
   const names = new QueryNames(written, context)
-  if (!names.sources.some(({ source }) => source.capture?.isTyped)) return written
   const query = splitJoinConditions(written, names)
   const isAggregate = (node: Expression): node is Expression =>
     node.kind === 'call' && context.functions.get(node.name)?.kind === 'aggregate'

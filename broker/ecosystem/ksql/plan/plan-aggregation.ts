@@ -16,7 +16,7 @@ import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
 import type { AnalyzedQuery } from './analyze-query.ts'
 import { checkKeyType } from './check-key-type.ts'
 import { captureOf, type KeyWindow, WINDOW_COLUMNS } from './data-source.ts'
-import { createSpellingCheck } from './database-rules.ts'
+import { checkSpellings } from './database-rules.ts'
 import type { Flow, TableView } from './flow.ts'
 import { DEFAULT_WINDOW_AGE_MS, keepsWindowsOpen, SNAPSHOT_GRACE_MS } from './grace-period.ts'
 import { joinDelayMsOf } from './join-delay.ts'
@@ -84,11 +84,17 @@ export function planAggregation(
     isCommutative: calls.every(({ name }) => COMMUTATIVE.includes(name)),
   }
   const aggregator = createAggregator(kept)
-  const hasText = keys.some(({ type }) => type.kind === 'STRING')
-  const checkSpelling = context.ignoresCase && hasText ? createSpellingCheck(span) : undefined
+  if (context.ignoresCase && keys.some(({ type }) => type.kind === 'STRING')) {
+    const { records } = flow
+    const rows =
+      records.kind === 'STREAM'
+        ? records.stream
+        : records.table.toStream({ name: 'grouped-rows', span: { ...span, end: span.start } })
+    checkSpellings(rows, keys, { span, key, value: createStateRowSerde(keys.length) })
+    shapes.set('own-spellings', { key: keys, value: keys })
+  }
   const regroup = (_key: Key, row: Row, record: RecordContext): [Row | null, Row] => {
     const values = evaluateAll(keys, row, record)
-    checkSpelling?.(values)
     const isSkipped = !context.followsSql && values.includes(null)
     if (isSkipped && isCaptured && !skipsRecords(context.properties))
       throw new KsqlError(

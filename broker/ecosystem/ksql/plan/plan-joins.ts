@@ -4,16 +4,18 @@ import type { JoinWindow, KStream, KTable, RecordContext, Serde } from '../../st
 import type { FormatSpec } from '../formats/format.ts'
 import type { Expression, JoinWindow as WithinClause } from '../language/ast.ts'
 import { fingerprintOf } from '../language/expression-tree.ts'
+import { quoteName } from '../language/suggest-name.ts'
+import { foldText } from '../types/compare-values.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, isSameType, type Row, type SqlType } from '../types/sql-type.ts'
-import { isColumn, type JoinStep, listsWholeKey } from './analyze-joins.ts'
+import { includesExpression, isColumn, type JoinStep, listsWholeKey } from './analyze-joins.ts'
 import type { AnalyzedQuery } from './analyze-query.ts'
 import { checkKeyType } from './check-key-type.ts'
-import { captureOf, type DataSource, formatSpecOf, hasSchemaInKeys } from './data-source.ts'
+import { type DataSource, formatSpecOf, hasSchemaInKeys } from './data-source.ts'
 import type { Flow, Records } from './flow.ts'
 import { DEFAULT_WINDOW_AGE_MS, readsSnapshot, SNAPSHOT_GRACE_MS } from './grace-period.ts'
 import { shapeOf } from './outline.ts'
-import { compileEvaluator, type Evaluator, scopeOf } from './plan-context.ts'
+import { compileEvaluator, type Evaluator, evaluateAll, SKIP_SETTING, scopeOf } from './plan-context.ts'
 import { type Planning, planSource } from './plan-source.ts'
 import {
   createPlainSerde,
@@ -39,14 +41,18 @@ export function planJoins(analyzed: AnalyzedQuery, planning: Planning): Flow {
     firstJoin !== undefined &&
     partitioning === null &&
     joins.some(({ isLeftKeyed }, index) => isLeftKeyed && (index === 0 || firstJoin.isForeignKey))
-  let flow = planSource(first, planning, needsOwnKeys ? keySerdeOf(null, first.source) : undefined)
+  // A join of tables keeps the NULL group of its left side.
+  const keepsNull = planning.context.followsSql === true && first.source.kind === 'TABLE'
+  let flow = planSource(first, planning, {
+    repartition: needsOwnKeys ? keySerdeOf(null, first.source, keepsNull) : undefined,
+  })
   for (const step of joins) {
     const { source } = step.right
-    if (!step.isLeftKeyed && !step.isForeignKey)
-      partitioning = step.isRightKeyed ? partitioningOf(source) : null
+    const rightPartitioning = step.ignoresCase ? null : partitioningOf(source)
+    if (!step.isLeftKeyed && !step.isForeignKey) partitioning = step.isRightKeyed ? rightPartitioning : null
     // A foreign key can follow any partitioning of the right table, if Loupe can compute it.
-    const wanted = step.isForeignKey ? partitioningOf(source) : partitioning
-    const isCoPartitioned = isSamePartitioning(wanted, partitioningOf(source))
+    const wanted = step.isForeignKey ? rightPartitioning : partitioning
+    const isCoPartitioned = isSamePartitioning(wanted, rightPartitioning)
     if (
       partitioning !== null &&
       source.window !== null &&
@@ -57,11 +63,15 @@ export function planJoins(analyzed: AnalyzedQuery, planning: Planning): Flow {
         step.clause.span,
       )
     }
-    const right = planSource(
-      step.right,
-      planning,
-      step.isRightKeyed && !isCoPartitioned ? keySerdeOf(wanted, source) : undefined,
-    )
+    const right = planSource(step.right, planning, {
+      repartition: step.isRightKeyed && !isCoPartitioned ? keySerdeOf(wanted, source, keepsNull) : undefined,
+      foldsKey: step.ignoresCase && step.isRightKeyed,
+      dropsNullKey:
+        planning.context.followsSql === true &&
+        source.kind === 'TABLE' &&
+        source.isDerived &&
+        /INNER|LEFT/.test(step.clause.type),
+    })
     flow = planJoin(step, {
       left: flow,
       right,
@@ -88,10 +98,10 @@ function isSamePartitioning(left: Partitioning, right: Partitioning): boolean {
   )
 }
 
-function keySerdeOf(partitioning: Partitioning, source: DataSource): Serde<Key> {
+function keySerdeOf(partitioning: Partitioning, source: DataSource, keepsNull: boolean): Serde<Key> {
   return withWindow(
     partitioning === null
-      ? createStateKeySerde(formatSpecOf(source, 'key').columns)
+      ? createStateKeySerde(formatSpecOf(source, 'key').columns, { keepsNull })
       : createPlainSerde(partitioning),
     source.window,
   )
@@ -131,10 +141,24 @@ function planJoin(step: JoinStep, inputs: JoinInputs): Flow {
     if (addedKey !== null) row.push(rowOfKey(key)?.[0] ?? null)
     return row
   }
-  const records =
+  let records =
     left.records.kind === 'TABLE'
       ? joinTables(step, { ...inputs, join, leftKey })
       : joinStream(step, { ...inputs, join, leftKey, rightKey, type })
+  if (step.ignoresCase && records.kind === 'STREAM') {
+    // The key gets back its spelling, preferably from the side that the query selects.
+    const selected = inputs.analyzed.select.map(({ expression }) => expression)
+    const sides = [step.leftKey, step.rightKey]
+    const evaluators = [...sides.filter((side) => includesExpression(selected, side)), ...sides].map((side) =>
+      compileEvaluator(side, scopeOf(layout, planning.context)),
+    )
+    const stream = records.stream.selectKey<Key>(
+      (key, row, record) =>
+        row === null ? key : [evaluateAll(evaluators, row, record).find((value) => value !== null) ?? null],
+      { name: `join-${step.right.source.name}-spelling`, span: step.clause.span },
+    )
+    records = { kind: 'STREAM', stream }
+  }
   const storedColumns = [...left.layout, ...right.layout].map(
     (slot) => `${fingerprintOf(slot.expression)} ${formatType(slot.type)}`,
   )
@@ -199,7 +223,7 @@ function joinStream(
       .selectKey(
         (_key, row, record): Key => {
           const value = row === null ? null : evaluate(row, record)
-          return value === null ? null : [value]
+          return value === null ? null : [step.ignoresCase ? foldText(value) : value]
         },
         { name: `${name}-${side}-key`, span },
       )
@@ -212,11 +236,6 @@ function joinStream(
   ]
   if (right.records.kind === 'TABLE') {
     const method = step.clause.type === 'LEFT' ? 'leftJoinTable' : 'joinTable'
-    // The database would join a row with its partner, whichever of them was captured first.
-    const waitsForRow =
-      method === 'joinTable' &&
-      step.right.source.capture !== undefined &&
-      captureOf(inputs.analyzed.names.sources.slice(0, 1)) !== undefined
     return {
       kind: 'STREAM',
       stream: stream[method]<Row, Row | null>(right.records.table, join, {
@@ -224,7 +243,7 @@ function joinStream(
         span,
         key,
         value,
-        ...(waitsForRow && { waitsForRow }),
+        ...awaitRows(step, inputs),
       }),
     }
   }
@@ -257,6 +276,27 @@ function joinStream(
   }
 }
 
+/**
+ * The database would join a row with its partner, whichever of them was captured first. An event from elsewhere needs only the rows
+ * of the snapshot. A left join has written its record by then, so it can only stop.
+ */
+function awaitRows({ clause, right }: JoinStep, { analyzed, planning }: JoinInputs) {
+  const isSkipped = clause.type === 'LEFT' && skipsRecords(planning.context.properties)
+  if (right.source.capture === undefined || isSkipped) return {}
+  const [{ source }] = analyzed.names.sources
+  const onLateRow = () => {
+    throw new KsqlError(
+      `A row of ${quoteName(right.source.name)} arrived after a record had been joined without it, and a stream cannot take back that result. ` +
+        'If the row belongs to a snapshot, run REPROCESS with DELETE TOPIC after the snapshot. ' +
+        `If rows can arrive later, declare ${quoteName(source.name)} as a table, and join the two tables. ` +
+        `To keep such results, run SET '${SKIP_SETTING}' = 'true'; before the query.`,
+      clause.span,
+      { code: 'advised' },
+    )
+  }
+  return { waitsForRow: source.capture === undefined ? 'while-empty' : 'always', onLateRow } as const
+}
+
 function joinWindowOf(
   { beforeMs, afterMs, graceMs, span }: WithinClause,
   { analyzed, planning }: JoinInputs,
@@ -283,7 +323,7 @@ function joinWindowOf(
 
 function joinTables(
   step: JoinStep,
-  { left, right, join, leftKey }: JoinInputs & { join: Joiner; leftKey: Evaluator },
+  { left, right, join, leftKey, planning }: JoinInputs & { join: Joiner; leftKey: Evaluator },
 ): Records {
   assert(left.records.kind === 'TABLE', 'the left side is a table')
   assert(right.records.kind === 'TABLE', 'a table is joined only with a table')
@@ -293,7 +333,10 @@ function joinTables(
     name: `join-${step.right.source.name}`,
     span,
     key: withWindow(
-      createStateKeySerde(left.keyColumns.map((column) => ({ name: 'KEY', type: column.type }))),
+      createStateKeySerde(
+        left.keyColumns.map((column) => ({ name: 'KEY', type: column.type })),
+        { keepsNull: planning.context.followsSql },
+      ),
       left.window,
     ),
     value: createStateRowSerde(left.layout.length + right.layout.length),
@@ -313,7 +356,8 @@ function joinTables(
     const foreignKey = (row: Row): Key => {
       const value = leftKey.evaluate(row, errors)
       const key: Row = isWholeKey && Array.isArray(value) ? value : [value]
-      return key.includes(null) ? null : key
+      if (key.includes(null)) return null
+      return step.ignoresCase ? key.map(foldText) : key
     }
     table = checked[type === 'LEFT' ? 'leftJoinOnForeignKey' : 'joinOnForeignKey']<Key, Row, Row>(
       rightTable,

@@ -8,7 +8,6 @@ import type { Row } from '../types/sql-type.ts'
 import { isColumn } from './analyze-joins.ts'
 import { type AnalyzedQuery, analyzeQuery } from './analyze-query.ts'
 import { columnsOf, isWindowColumn, readableColumnsOf } from './data-source.ts'
-import { withDatabaseRules } from './database-rules.ts'
 import { findLookupKeys } from './find-lookup-keys.ts'
 import type { TableView } from './flow.ts'
 import {
@@ -65,12 +64,10 @@ export function analyzePullQuery(query: Query, context: PlanContext): AnalyzedQu
 /** @throws KsqlError */
 export function planTablePull(
   analyzed: AnalyzedQuery,
-  outerContext: PlanContext,
   { queryId, view }: { readonly queryId: string; readonly view: TableView },
 ): TablePullPlan {
-  const { query, where, select } = analyzed
+  const { query, where, select, context } = analyzed
   const [{ alias, source, span }] = analyzed.names.sources
-  const context = withDatabaseRules(outerContext, source.capture)
   const layout = readableColumnsOf(source).map(({ name, type }) => ({
     expression: columnReference(alias, name, span),
     type,

@@ -11,15 +11,14 @@ import { containsType } from '../types/sql-type.ts'
 import { includesExpression, isColumn } from './analyze-joins.ts'
 import { type AnalyzedQuery, analyzeQuery } from './analyze-query.ts'
 import { findTotals } from './count-rows-once.ts'
-import { captureOf, type TimestampColumn } from './data-source.ts'
-import { withDatabaseRules } from './database-rules.ts'
+import type { TimestampColumn } from './data-source.ts'
 import type { Flow } from './flow.ts'
 import { ORIGIN_COLUMNS, type Outline, shapeOf } from './outline.ts'
 import { planAggregation } from './plan-aggregation.ts'
 import { compileEvaluator, type Evaluator, type Layout, type PlanContext, scopeOf } from './plan-context.ts'
 import { planJoins } from './plan-joins.ts'
 import { planFilter, planPartitionBy, planTableFunctions } from './plan-row-steps.ts'
-import type { Planning } from './plan-source.ts'
+import { type Planning, watchChangeStreams } from './plan-source.ts'
 import { checkUniqueNames, type SelectedColumn } from './select-list.ts'
 
 /** A column of the result, ready to be computed from a row of the flow. */
@@ -43,8 +42,7 @@ export function planQueryBody(
   options: { readonly isPersistent: boolean; readonly timestamp?: TimestampColumn | null },
 ): QueryBody {
   const analyzed = analyzeQuery(query, outerContext, options)
-  const context = withDatabaseRules(outerContext, captureOf(analyzed.names.sources))
-  const { where, partitionBy, tableFunctions, groupBy, having, select } = analyzed
+  const { context, where, partitionBy, tableFunctions, groupBy, having, select } = analyzed
   const usesColumn = findUsedColumns(analyzed)
   const planning: Planning = {
     builder: new StreamsBuilder(),
@@ -62,6 +60,7 @@ export function planQueryBody(
   const inputContext = { ...context, feedsAggregation: groupBy !== null }
   const inputPlanning = { ...planning, context: inputContext }
   let flow = planJoins(analyzed, inputPlanning)
+  watchChangeStreams(analyzed.names.sources, planning)
   if (where !== null) flow = planFilter(flow, { name: 'where', condition: where }, inputContext)
   if (partitionBy !== null) {
     const span = query.partitionBy?.span ?? query.span

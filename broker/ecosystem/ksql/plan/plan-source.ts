@@ -3,6 +3,8 @@
 import { STRING_SCHEMA } from '../../../serde/model/schema.ts'
 import { isPlaceholder } from '../../../serde/model/unavailable-values.ts'
 import type { KStream, KTable, RecordContext, Serde, StreamsBuilder } from '../../streams/index.ts'
+import { quoteName } from '../language/suggest-name.ts'
+import { areEqual, foldText } from '../types/compare-values.ts'
 import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
 import { keyReferencesOf } from './analyze-joins.ts'
 import { countRowsOnce, OPERATION_COLUMNS, type Totals } from './count-rows-once.ts'
@@ -14,6 +16,7 @@ import {
   readsChangeEvents,
   type TimestampColumn,
 } from './data-source.ts'
+import { refuseSpellings } from './database-rules.ts'
 import type { Flow } from './flow.ts'
 import { type Shape, shapeOf } from './outline.ts'
 import { columnReference, type PlanContext } from './plan-context.ts'
@@ -60,8 +63,48 @@ type ColumnReader = (
   record: Omit<RecordContext, 'streamTimeMs' | 'report'>,
 ) => SqlValue
 
-/** Returns the rows of a source. `repartition` is the key serde with which they must be partitioned again first. */
-export function planSource(from: QuerySource, planning: Planning, repartition?: Serde<Key>): Flow {
+/** Lets an aggregation of derived streams read the captured streams behind them, so that it stops when one of their rows changes. */
+export function watchChangeStreams(sources: readonly QuerySource[], planning: Planning): void {
+  const topics = new Set(sources.map(({ source }) => source.topic))
+  for (const { alias, source: copy, span } of planning.totals === undefined ? [] : sources) {
+    if (OPERATION_COLUMNS.some((name) => planning.usesColumn(alias, name))) continue
+    for (const { name, topic, isTyped } of copy.capture?.changeStreams ?? []) {
+      if (topics.has(topic)) continue
+      topics.add(topic)
+      const capture = { isTyped, hasRowKeys: true, isUnordered: false }
+      const source = {
+        ...copy,
+        name,
+        topic,
+        capture,
+        columns: [],
+        window: null,
+        timestamp: null,
+        isDerived: false,
+      }
+      // The debugger shows steps with the same span as one.
+      const start = span.start + topics.size
+      planSource({ alias: topic, source, span: { start, end: start }, copyName: copy.name }, planning)
+    }
+  }
+}
+
+/** How the keys of a source are prepared for a join. */
+interface KeyOptions {
+  /** The key serde with which the rows must be partitioned again. */
+  readonly repartition?: Serde<Key> | undefined
+  /** Removes the letter case and the accents. */
+  readonly foldsKey?: boolean
+  /** Leaves out the NULL group of a result, which no row can match. */
+  readonly dropsNullKey?: boolean
+}
+
+/** Returns the rows of a source. */
+export function planSource(
+  from: Parameters<typeof countRowsOnce>[1],
+  planning: Planning,
+  { repartition, foldsKey, dropsNullKey }: KeyOptions = {},
+): Flow {
   const { alias, source, span } = from
   const { builder, context } = planning
   // A table keeps all columns, so that a replacement of the query finds those that it adds.
@@ -107,6 +150,16 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
     },
     { name: `columns-${source.name}`, span },
   )
+  if (dropsNullKey)
+    stream = stream.filter((key) => rowOfKey(key)?.includes(null) !== true, {
+      name: `keyed-${source.name}`,
+      span,
+    })
+  if (foldsKey)
+    stream = stream.selectKey<Key>((key) => rowOfKey(key)?.map(foldText) ?? null, {
+      name: `fold-${source.name}`,
+      span,
+    })
   const value = createStateRowSerde(columns.length)
   // A join on a foreign key finds a row's partition from the bytes of this serde, so they must be the bytes that chose it.
   const stateKey = createStateKeySerde(keyColumns, { keepsNull: context.followsSql })
@@ -134,6 +187,16 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
   planning.shapes.set(`columns-${source.name}`, shapeOf(flow))
   if (source.kind === 'STREAM') return { ...flow, records: { kind: 'STREAM', stream } }
   const store = `table-${source.name}`
+  const keyOf = (row: Row) =>
+    keyColumns.map(({ name }) => row[columns.findIndex((column) => column.name === name)] ?? null)
+  const describe = (values: string) =>
+    `${quoteName(source.name)} has the keys ${values}, which MySQL treats as equal by default.`
+  const complete = (update: Row | null, readRow: () => Row | null) => {
+    const row = foldsKey ? readRow() : null
+    if (row !== null && update !== null && !areEqual(keyOf(row), keyOf(update)))
+      throw refuseSpellings([keyOf(row), keyOf(update)], describe, span)
+    return readsChangeEvents(source) ? keepUnchangedValues(update, readRow) : update
+  }
   // A null value deletes a row, so the rows of a table are never null.
   const table = stream.toTable({
     name: store,
@@ -142,7 +205,7 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
     key,
     value,
     hasSnapshot,
-    ...(readsChangeEvents(source) && { complete: keepUnchangedValues }),
+    ...((foldsKey || readsChangeEvents(source)) && { complete }),
   }) as KTable<Key, Row>
   return { ...flow, records: { kind: 'TABLE', table, view: null } }
 }

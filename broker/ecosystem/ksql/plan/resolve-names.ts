@@ -1,10 +1,13 @@
 /** Finds the source of each column in a query, so that equal expressions have equal trees. */
+
+import { compileExpression } from '../expressions/compile-expression.ts'
 import type { ColumnReference, Expression, Query, Span } from '../language/ast.ts'
 import { rewrite } from '../language/expression-tree.ts'
 import { quoteName, suggestName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
+import type { SqlType } from '../types/sql-type.ts'
 import { type DataSource, isWindowColumn, readableColumnsOf, readsChangeEvents } from './data-source.ts'
-import { columnReference, type PlanContext } from './plan-context.ts'
+import { columnReference, type PlanContext, scopeOf } from './plan-context.ts'
 
 /** A source of a query. */
 export interface QuerySource {
@@ -70,6 +73,17 @@ export class QueryNames {
             this.sources.map((other) => other.alias),
           )
     throw new KsqlError(`The query has no stream or table ${quoteName(alias)}.${hint}`, span)
+  }
+
+  /** Returns the type of a resolved expression that reads only the sources. @throws KsqlError */
+  typeOf(expression: Expression, context: PlanContext): SqlType {
+    const layout = this.sources.flatMap(({ alias, source, span }) =>
+      readableColumnsOf(source).map(({ name, type }) => ({
+        expression: columnReference(alias, name, span),
+        type,
+      })),
+    )
+    return compileExpression(expression, scopeOf(layout, context)).type
   }
 
   /** Returns a function that numbers a name, if needed, so that it differs from all source columns and from its earlier results. */

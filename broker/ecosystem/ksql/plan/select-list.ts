@@ -1,12 +1,11 @@
 /** Expands the stars of a SELECT list, and names its columns. */
-import { compileExpression } from '../expressions/compile-expression.ts'
 import type { Expression, Query, SelectItem, Span } from '../language/ast.ts'
 import { quoteName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType } from '../types/sql-type.ts'
 import { includesExpression } from './analyze-joins.ts'
-import { columnsOf, isSystemColumn, readableColumnsOf, WINDOW_COLUMNS } from './data-source.ts'
-import { columnReference, type PlanContext, scopeOf } from './plan-context.ts'
+import { columnsOf, isSystemColumn, WINDOW_COLUMNS } from './data-source.ts'
+import { columnReference, type PlanContext } from './plan-context.ts'
 import type { QueryNames, QuerySource } from './resolve-names.ts'
 
 /** A column of the result. */
@@ -114,13 +113,7 @@ function columnsOfStar(
 }
 
 function expandFields(base: Expression, { names, context }: SelectOptions): SelectedColumn[] {
-  const layout = names.sources.flatMap(({ alias, source, span }) =>
-    readableColumnsOf(source).map(({ name, type }) => ({
-      expression: columnReference(alias, name, span),
-      type,
-    })),
-  )
-  const { type } = compileExpression(base, scopeOf(layout, context))
+  const type = names.typeOf(base, context)
   if (type.kind !== 'STRUCT')
     throw new KsqlError(`->* needs a STRUCT, but this has the type ${formatType(type)}.`, base.span)
   return type.fields.map(({ name }) => ({ name, expression: { kind: 'field', base, name, span: base.span } }))

@@ -26,8 +26,9 @@ export function areEqual(left: SqlValue, right: SqlValue): boolean {
   return left !== null && right !== null && identityOf(left) === identityOf(right)
 }
 
-/** Returns a text without its letter case and accents, and any other value as it is. */
-export function foldText<Value extends SqlValue>(value: Value): Value | string {
+/** Returns a value whose texts, including those in a struct, are without their letter case and accents. */
+export function foldText(value: SqlValue): SqlValue {
+  if (Array.isArray(value)) return value.map(foldText)
   return typeof value === 'string' ? value.normalize('NFD').replaceAll(/\p{M}/gu, '').toLowerCase() : value
 }
 

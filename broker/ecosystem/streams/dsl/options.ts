@@ -46,10 +46,12 @@ export interface ToTableOptions<K, V> extends TableOptions<K, V> {
   readonly complete?: (update: V, readRow: () => V | null) => V
 }
 
-/** The options of `joinTable`. */
+/** The options of `joinTable` and `leftJoinTable`. */
 export interface TableJoinOptions<K, V> extends StateOptions<K, V> {
-  /** Keeps a record without a row until its key gets one. The table must come from `toTable`. */
-  readonly waitsForRow?: boolean
+  /** Keeps a record without a row until its key gets one: always, or only while the table is empty. The table must come from `toTable`. */
+  readonly waitsForRow?: 'always' | 'while-empty'
+  /** A left join cannot wait, so it calls this when such a row arrives. */
+  readonly onLateRow?: (key: K) => void
 }
 
 /** Returns the time of a record. A negative time drops the record; so does an error, if the error handler agrees. */

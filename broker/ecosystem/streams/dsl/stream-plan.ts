@@ -1,11 +1,11 @@
 /** A stream while the topology is built, and the joins that start from a stream. */
 
 import { DAY_MS } from '../../../base/units.ts'
-import { holdForRow } from '../operators/hold-for-row.ts'
+import { holdForRow, type RowWait } from '../operators/hold-for-row.ts'
 import { type JoinSideSpec, joinStreams } from '../operators/stream-join.ts'
 import type { Serde } from '../serdes/serde.ts'
 import { serdes } from '../serdes/serdes.ts'
-import type { Receiver, Step, StepLabel, StepRecord } from '../task/step.ts'
+import type { Receiver, Step, StepLabel } from '../task/step.ts'
 import type { StepNode } from '../task/step-node.ts'
 import type { Joiner } from './dsl-types.ts'
 import { type Graph, internalSerde, invalidTopology, requireInteger } from './graph.ts'
@@ -129,7 +129,7 @@ export function planTableLookup(
       joinWithTable(step, createLookup(step), {
         ...join,
         lookupKey: (key) => key,
-        hold: waiting && rows && holdForRow(step, { waiting, rows, joiner: join.joiner }),
+        wait: waiting && rows && holdForRow(step, { ...options, ...join, waiting, rows }),
       }),
   })
   return { ...stream, node, value: null }
@@ -143,11 +143,10 @@ export function joinWithTable(
     readonly isLeftJoin: boolean
     readonly lookupKey: (key: unknown, value: unknown) => unknown
     readonly joiner: Joiner<unknown, unknown, unknown, unknown>
-    /** Takes the records of an inner join that find no row. */
-    readonly hold?: ((record: StepRecord) => void) | undefined
+    readonly wait?: RowWait | undefined
   },
 ): Receiver {
-  const { isLeftJoin, lookupKey, joiner, hold } = options
+  const { isLeftJoin, lookupKey, joiner, wait } = options
   return (key, value, timestampMs) => {
     if (value === null) return step.drop({ type: 'null-value' }, { key, value, timestampMs })
     const tableKey = lookupKey(key, value) ?? null
@@ -155,11 +154,12 @@ export function joinWithTable(
     const { newerRowCount } = counts
     step.lookupMs = timestampMs
     let row = tableKey === null ? null : lookUp(tableKey)
-    if (row === null && tableKey !== null && hold !== undefined) {
+    if (row === null && tableKey !== null && wait?.isExpected()) {
       // The row that the record would wait for can have been read ahead.
       step.lookupMs = Number.POSITIVE_INFINITY
       row = lookUp(tableKey)
-      if (row === null) return hold({ key, value, timestampMs })
+      if (row === null) wait.hold({ key, value, timestampMs })
+      if (row === null && !isLeftJoin) return
     }
     if (row !== null && row.timestampMs > timestampMs) counts.newerRowCount = newerRowCount + 1
     if (row === null && !isLeftJoin)

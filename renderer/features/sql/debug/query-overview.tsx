@@ -93,6 +93,7 @@ export function QueryOverview({ report, actions, period, onPeriodChange }: Query
           <LiveOutput
             key={maskingKey}
             sink={query.sink}
+            isWritten={query.state === 'running'}
             shownMessages={[
               ...listMessages(query.caveats),
               ...(query.problem === null ? [] : [query.problem]),
@@ -117,10 +118,12 @@ function findStageAt(stages: readonly Stage[], offset: number): Stage | undefine
 
 function LiveOutput({
   sink,
+  isWritten,
   topic,
   shownMessages,
 }: {
   readonly sink: string
+  readonly isWritten: boolean
   readonly topic: string
   readonly shownMessages: readonly string[]
 }) {
@@ -144,5 +147,8 @@ function LiveOutput({
     if (isReady) follow()
   }, [isReady, follow])
   if (run?.problem) return <EmptyState title="The result cannot be read">{run.problem.message}</EmptyState>
-  return run === null ? <div /> : <StreamingResults title="Result" run={run} shownMessages={shownMessages} />
+  if (run === null) return <div />
+  // The pane still reads the topic, but nothing arrives while the query does not run.
+  const shownRun = isWritten ? run : { ...run, state: 'stopped' as const }
+  return <StreamingResults title="Result" run={shownRun} shownMessages={shownMessages} />
 }

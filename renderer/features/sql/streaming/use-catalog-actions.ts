@@ -114,7 +114,7 @@ export function useCatalogActions(refresh: () => unknown) {
         : change(
             REPROCESS_LABEL,
             `REPROCESS ${id} DELETE TOPIC`,
-            `The topic of ${row.sink} and the topics of downstream queries are deleted. They are filled again from the records that remain in the sources. This cannot be undone.`,
+            `The topic of ${row.sink} and the topics of downstream queries are deleted. They are filled again from the records that remain in the sources. Empty any database table that a sink fills from them. This cannot be undone.`,
           ),
       change(
         'Terminate…',
