@@ -130,6 +130,17 @@ describe('a sink', () => {
   })
 })
 
+it('makes only a new JDBC source in Loupe wait for open transactions', () => {
+  const source = { ...TEXT, name: 'a', 'connector.class': 'io.confluent.connect.jdbc.JdbcSourceConnector' }
+  const config = { ...source, mode: 'incrementing' }
+  expect(add(config)).toEqual({ 'loupe.open.transactions': 'wait' })
+  expect([add(config, beside(config)), add(config, JAVA), add({ ...source, mode: 'bulk' })]).toEqual([
+    {},
+    {},
+    {},
+  ])
+})
+
 describe('a slot', () => {
   const second = { ...FILTERED, name: 'My-second' }
   const own = { ...MODE, 'slot.name': 'debezium_my_second', 'publication.name': 'debezium_my_second_tables' }

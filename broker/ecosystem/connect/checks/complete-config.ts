@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { canShareTable, routesTopics, TRUNCATES_SETTING } from '../connectors/debezium/truncates.ts'
+import { OPEN_TRANSACTIONS_SETTING } from '../connectors/jdbc/open-transactions.ts'
 import { KEY_COLUMNS_SETTING } from '../connectors/jdbc/sink-rows.ts'
 import { RECREATED_TOPICS_SETTING } from '../connectors/jdbc/stale-rows.ts'
 import { findConflict } from '../runtime/find-conflict.ts'
@@ -90,6 +91,11 @@ export function completeConfig(config: Config, facts: CompletionFacts): Addition
     {
       settings: isOwnJdbcSink ? { [RECREATED_TOPICS_SETTING.name]: 'fail' } : {},
       reason: 'If a topic is deleted and created again, the task fails instead of keeping outdated rows.',
+    },
+    {
+      settings:
+        pollsChanges(view) && runsInLoupe(view, facts) ? { [OPEN_TRANSACTIONS_SETTING.name]: 'wait' } : {},
+      reason: 'A poll waits for open transactions, so that it does not miss the rows that they commit later.',
     },
     {
       settings: keepDecimals(view, facts, config),
@@ -285,6 +291,10 @@ function readsChanges({ config, steps }: ConfigView, facts: CompletionFacts) {
     facts.uncompactedTopics.includes(topic) && !hasChanges(topic) && !CAPTURED_NAME.test(topic)
   const asksForKey = config['insert.mode'] !== undefined || config['primary.key.mode'] !== undefined
   return asksForKey || !topics.some(isStream)
+}
+
+function pollsChanges({ config, connector }: ConfigView): boolean {
+  return connector.shortName === 'JdbcSourceConnector' && /incrementing|timestamp/i.test(config['mode'] ?? '')
 }
 
 function isDebeziumSink(config: Config): boolean {

@@ -35,6 +35,8 @@ const WITHOUT_GUARD: Config = {
   'loupe.truncates=fail': 'a truncate that cannot be applied leaves a wrong copy without an error',
   'loupe.key.columns=true':
     'the fields that are only in the key are not written, and the changes of a table are appended as rows',
+  'loupe.open.transactions=wait':
+    'a poll misses the rows of a transaction that commits after a later id or time was read. In a mode with timestamps, set timestamp.delay.interval.ms above your longest transaction',
   'loupe.recreated.topics=fail': 'the table keeps its old rows after a topic is deleted and created again',
 }
 

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { SeededRandom } from '../../../../base/random.ts'
 import { skipUnless } from '../../../../testing/requirements.ts'
 import { type ConnectFixture, openConnectFixture, SOON } from '../../testing/connect-fixture.ts'
 import { HAS_MARIADB, type MysqlServer, startMysql } from '../../testing/mysql-server.ts'
@@ -90,6 +91,62 @@ describe(
       )
       await connect.put('ids', { ...REPLICA, ...databases.sqlite().config, topics: 'ids' })
       await expect.poll(() => sqlite('SELECT id FROM ids ORDER BY id'), SOON).toEqual([[null], [1], [2]])
+    })
+
+    const WAITING_SOURCE = {
+      ...PLAIN_JSON,
+      'connector.class': 'io.confluent.connect.jdbc.JdbcSourceConnector',
+      'incrementing.column.name': 'id',
+      'timestamp.column.name': 'at',
+      'poll.interval.ms': '20',
+      'loupe.open.transactions': 'wait',
+    }
+
+    it.concurrent.for([
+      ['postgres', 'incrementing'],
+      ['postgres', 'timestamp'],
+      ['mariadb', 'timestamp+incrementing'],
+    ] as const)(
+      'polls each row of %s once in the mode %s, however late it commits',
+      async ([server, mode], { expect }) => {
+        const name = `late_${server}_${mode.replace('+', '_')}`
+        const run = (...statements: string[]) =>
+          server === 'postgres' ? postgres.query(statements.join(';')) : maria.query(...statements)
+        const insert = `INSERT INTO ${name} (at) VALUES (now())`
+        await run(`CREATE TABLE ${name} (id serial PRIMARY KEY, at timestamp(0) NOT NULL)`, insert)
+        await connect.put(name, {
+          ...WAITING_SOURCE,
+          ...databases[server]().config,
+          mode,
+          'table.whitelist': name,
+        })
+        const countRecords = async () => (await connect.read(name)).length
+        await expect.poll(countRecords, SOON).toBe(1)
+        const random = new SeededRandom(7)
+        const pause = (maxSeconds: number) =>
+          `SELECT ${server === 'postgres' ? 'pg_sleep' : 'sleep'}(${random.next() * maxSeconds})`
+        const writers = [1.5, 1.5, 0.4, 0.4, 0.1].map((maxSeconds) =>
+          Array.from({ length: Math.round(1.5 / maxSeconds) }, () => [
+            ['BEGIN', pause(maxSeconds / 4), insert, pause(maxSeconds)],
+            random.next() < 0.2 ? 'ROLLBACK' : 'COMMIT',
+          ]).flat(2),
+        )
+        await Promise.all(writers.map((statements) => run(...statements)))
+        const [[rowCount] = []] = await run(`SELECT count(*) FROM ${name}`)
+        await expect.poll(countRecords, SOON).toBe(Number(rowCount))
+        expect(new Set((await connect.read(name)).map(({ value }) => value)).size).toBe(Number(rowCount))
+        await connect.call(`DELETE /connectors/${name}`)
+      },
+    )
+
+    it('refuses to wait for transactions that the user may not list', async () => {
+      await maria.query(
+        `CREATE USER plain@'127.0.0.1' IDENTIFIED BY 'p'`,
+        `GRANT SELECT ON shop.* TO plain@'127.0.0.1'`,
+      )
+      const login = { ...maria.jdbcConfig, 'connection.user': 'plain', 'connection.password': 'p' }
+      const config = { ...WAITING_SOURCE, ...login, mode: 'incrementing' }
+      expect((await connect.call('PUT /connectors/plain/config', config)).text).toContain('GRANT PROCESS')
     })
 
     it('keeps a copy of a table in each database, with exact values and odd names', async () => {

@@ -299,7 +299,7 @@ export const JDBC_SINKS: readonly SinkPlugin[] = [
     config: isDebezium ? DEBEZIUM_SETTINGS : CONFLUENT_SETTINGS,
     validate: (settings, context) => {
       readOptions(settings, isDebezium)
-      return checkDatabase(settings, context, 'write')
+      return checkDatabase(settings, context, { access: 'write' })
     },
     inspect: (settings, context) => findMissingTables(settings, context, isDebezium),
     hides: (settings) => ({

@@ -6,6 +6,12 @@ import { refused, type SettingDefinition, type Settings, withoutEffect } from '.
 import { warnOnce } from '../warn-once.ts'
 import type { Database, TableName } from './database.ts'
 import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
+import {
+  listOpenTransactions,
+  OPEN_TRANSACTIONS_SETTING,
+  waitForOpenTransactions,
+  waitsForTransactions,
+} from './open-transactions.ts'
 import { noteMissingTables } from './polled-tables.ts'
 import { TablePoller } from './table-poller.ts'
 
@@ -87,6 +93,7 @@ const SETTINGS: readonly SettingDefinition[] = [
     min: 0,
     doc: 'How old a row must be, so that slower transactions with earlier times are not missed.',
   },
+  OPEN_TRANSACTIONS_SETTING,
   {
     name: 'timestamp.initial',
     type: 'LONG',
@@ -168,20 +175,29 @@ export const JDBC_SOURCES: readonly SourcePlugin[] = ['confluent', 'aiven'].map(
   config: SETTINGS,
   validate: (settings, context) => {
     checkSettings(settings)
-    return checkDatabase(settings, context, 'read')
+    return checkDatabase(settings, context, {
+      access: 'read',
+      check: (database) => waitsForTransactions(settings) && listOpenTransactions(database, settings),
+    })
   },
   async *read(settings, context) {
     const database = await openDatabase(settings, context, 'read')
     const source = { database, settings, context: { ...context, warn: warnOnce(context) } }
     const pollers = new Map<string, TablePoller>()
+    const waits = waitsForTransactions(settings) && !context.isPreview
     try {
       while (!context.signal.aborted) {
         const tables = settings.text('query') === '' ? await listTables(database, settings, context) : [null]
+        const limits = new Map<TablePoller, bigint | null>()
         for (const table of tables) {
           const poller = pollers.get(String(table)) ?? new TablePoller(source, table)
           pollers.set(String(table), poller)
-          yield* poller.poll()
+          limits.set(poller, waits ? await poller.readLimit() : null)
         }
+        if ([...limits].some(([poller, limit]) => poller.canAdvanceTo(limit)))
+          await waitForOpenTransactions(database, settings, context)
+        if (context.signal.aborted) return
+        for (const [poller, limit] of limits) yield* poller.poll(limit)
         if (context.isPreview) return
         await delay(context.clock, settings.number('poll.interval.ms'), context.signal)
       }

@@ -65,7 +65,11 @@ export function openExistingDatabase(settings: Settings, context: PluginContext)
 }
 
 /** Logs in once, so that a wrong password is an error of the config. @throws ConfigError. */
-export async function checkDatabase(settings: Settings, context: PluginContext, access: 'read' | 'write') {
+export async function checkDatabase(
+  settings: Settings,
+  context: PluginContext,
+  { access, check }: { readonly access: 'read' | 'write'; readonly check?: (database: Database) => unknown },
+) {
   readTimeZone(settings)
   const sqliteFile = readSqliteFile(settings)
   // Validation must not create the file.
@@ -75,7 +79,11 @@ export async function checkDatabase(settings: Settings, context: PluginContext, 
       cause instanceof ConfigError ? cause : new ConfigError(URL_SETTING, cause.message, { cause }),
     ),
   )
-  return database.close()
+  try {
+    await check?.(database)
+  } finally {
+    await database.close()
+  }
 }
 
 function readSqliteFile(settings: Settings): string | undefined {

@@ -82,18 +82,34 @@ export class TablePoller {
     }
   }
 
-  async *poll(): AsyncGenerator<SourceBatch> {
+  /** Returns the current time in nanoseconds, or the highest id if the mode has no time. See `open-transactions.ts`. */
+  async readLimit(): Promise<bigint> {
+    const { database } = this.#source
+    if (this.#timeNames.length > 0) return readTime(await database.now())
+    await this.#readColumns()
+    const id = database.quote(this.#idNames[0] ?? '')
+    const sql = `SELECT max(${id}) FROM ${this.#from} WHERE ${id} > ${this.#position.id}`
+    let limit = this.#position.id
+    // Unlike `query`, this cannot change the database, whatever the configured query calls.
+    for await (const { rows } of database.read(sql, [], 2))
+      for (const [highest = null] of rows) if (highest !== null) limit = readId(highest)
+    return BigInt(limit)
+  }
+
+  /** True if a poll up to this limit can find rows. */
+  canAdvanceTo(limit: bigint | null): boolean {
+    return limit !== null && (this.#timeNames.length > 0 || limit > this.#position.id)
+  }
+
+  /** `limit` comes from `readLimit`. Without it, the poll reads all visible rows. */
+  async *poll(limit: bigint | null = null): AsyncGenerator<SourceBatch> {
     const { database, settings } = this.#source
-    const tableColumns = this.#table === null ? [] : await database.describeTable(this.#table)
-    this.#checkColumns(tableColumns)
+    const tableColumns = await this.#readColumns()
     await this.#checkTable()
     const topic = settings.text('topic.prefix') + (this.#table?.at(-1) ?? '')
-    const from =
-      this.#table === null
-        ? `(${settings.text('query').replace(/;\s*$/, '')}\n) AS result`
-        : quoteTable(database, this.#table)
+    const from = this.#from
     const zone = (this.#timeZone ??= await this.#findTimeZone(from))
-    const filter = await this.#buildFilter(from, zone)
+    const filter = await this.#buildFilter(from, zone, limit)
     // A list would lack a column that is added at this moment, but a star leaves out MySQL's invisible columns.
     const selection = tableColumns.some(({ isInvisible }) => isInvisible)
       ? tableColumns.map(({ name }) => database.quote(name)).join(', ')
@@ -129,6 +145,13 @@ export class TablePoller {
     if (latest === this.#position) return
     this.#position = latest
     yield { records: [], ...this.#toOffset() }
+  }
+
+  get #from(): string {
+    const { database, settings } = this.#source
+    return this.#table === null
+      ? `(${settings.text('query').replace(/;\s*$/, '')}\n) AS result`
+      : quoteTable(database, this.#table)
   }
 
   get #label(): string {
@@ -176,7 +199,9 @@ export class TablePoller {
     if (state !== null) noteTable(context, this.#table, { ...state, hasOffset })
   }
 
-  #checkColumns(columns: readonly Column[]): void {
+  /** Returns no columns for the query. @throws ConfigError if the columns do not fit the mode. */
+  async #readColumns(): Promise<Column[]> {
+    const columns = this.#table === null ? [] : await this.#source.database.describeTable(this.#table)
     for (const [part, names] of [
       ['incrementing', this.#idNames],
       ['timestamp', this.#timeNames],
@@ -193,9 +218,10 @@ export class TablePoller {
           `The column ${names.join(', ')} of ${table} can be null, and such rows would never be read. Make it NOT NULL, or set validate.non.null=false.`,
         )
     }
+    return columns
   }
 
-  async #buildFilter(from: string, zone: TimeZone): Promise<string> {
+  async #buildFilter(from: string, zone: TimeZone, limit: bigint | null): Promise<string> {
     const { database, settings } = this.#source
     const [id] = this.#idNames.map((name) => database.quote(name))
     // The id is an integer from the offset, so it can be part of the text. SQLite would compare a parameter as text.
@@ -211,13 +237,16 @@ export class TablePoller {
           `their ${id} is below the stored offset. If the table was emptied or replaced, reset the offsets`,
         ],
       ])
-      return ` WHERE ${isNewId} ORDER BY ${id}`
+      return ` WHERE ${isNewId}${limit === null ? '' : ` AND ${id} <= ${limit}`} ORDER BY ${id}`
     }
     const nowNanos = readTime(await database.now())
     const initialMs = BigInt(settings.text('timestamp.initial'))
-    const startNanos = this.#position.timeNanos ?? (initialMs === -1n ? nowNanos : initialMs * MS_NANOS)
+    const startNanos =
+      this.#position.timeNanos ?? (initialMs === -1n ? (limit ?? nowNanos) : initialMs * MS_NANOS)
     this.#position = { ...this.#position, timeNanos: startNanos }
-    const endNanos = nowNanos - BigInt(settings.text('timestamp.delay.interval.ms')) * MS_NANOS
+    const delayedNanos = (limit ?? nowNanos) - BigInt(settings.text('timestamp.delay.interval.ms')) * MS_NANOS
+    // In a column without fractions, the rows that the current second still brings have the time of its first row.
+    const endNanos = limit === null ? delayedNanos : delayedNanos - (delayedNanos % NANOS_PER_SECOND)
     const names = this.#timeNames.map((name) => database.quote(name)).join(', ')
     const time = database.comparableTime(this.#timeNames.length === 1 ? names : `COALESCE(${names})`)
     const atLocal = (nanos: bigint) => database.comparableTime(`'${formatNanos(nanos, 6)}'`)
