@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { removeByteMarks } from '../base/paths/byte-marks.ts'
 import { SeededRandom } from '../base/random.ts'
 import { type BytesField, observeParts, readBytes, showBytes, withSourceForms } from './inner-bytes.ts'
+import { Masker } from './masker.ts'
 import { PayloadError } from './payload-error.ts'
 
 const AVRO: BytesField = { name: 'data', notation: 'latin1', takesPlainUuid: false, isNumeric: false }
@@ -51,4 +52,20 @@ it.each([
 it('refuses a string with two meanings if its field has another name', () => {
   const values = [Buffer.from('PAID'), Buffer.from('{}')]
   expect(moveValues(values, PROTOBUF, { ...PROTOBUF, name: 'payload' })).toEqual([null, values[1]])
+})
+
+it.each([
+  ['user_hash', Buffer.from('ann@example.org'), true],
+  ['user_hash', Buffer.from('a@b.org'), true],
+  ['digest', Buffer.from('\n\x0fann@example.org\x10\x01'), true],
+  ['client_ip', Buffer.of(10, 0, 0, 7), true],
+  ['trace_id', Buffer.from('4bf92f3577b34da6a3ce929d0e0e4736', 'hex'), false],
+])('lets masking hide %s unless it looks like a hash (%#)', (name, bytes, isHidden) => {
+  const masker = new Masker({ fields: [], patterns: ['{email}'] })
+  for (const field of [AVRO, PROTOBUF]) {
+    const shown = observeParts(() =>
+      JSON.stringify({ a: showBytes(bytes, { ...field, name, isNumeric: true }) }),
+    )
+    expect(masker.mask(shown.text, shown).includes('••••')).toBe(isHidden)
+  }
 })

@@ -21,6 +21,8 @@ export interface BytesField {
   readonly takesPlainUuid: boolean
   /** True for a hash, a trace id or a number. Its bytes are no UUID, and they are text only by chance. */
   readonly isNumeric: boolean
+  /** The name of Avro's `fixed`. */
+  readonly typeName?: string | undefined
 }
 
 /** One way in which a field has been shown. `kind` is what the bytes were, and `reading` is what their string means without a mark. */
@@ -49,7 +51,12 @@ const MAX_NUMERIC_BYTES = 64
 const MIN_CERTAIN_TEXT_BYTES = 12
 
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i
-const NUMERIC_NAME = /(?:trace|span)_?id|hash|digest|checksum|md5|sha_?\d|^ip(?:$|_|v\d|addr)|_ip$/i
+const HASH_NAME = /(?:trace|span)_?id|hash|digest|checksum|md5|sha_?\d/i
+const ADDRESS_NAME = /^ip(?:$|_|v\d|addr)|_ip$/i
+/** Random bytes rarely contain so many printable characters in a row. */
+const EMBEDDED_TEXT = /[ -~]{10}/
+/** One of 50 checksums of four bytes is a valid text. */
+const MIN_MASKED_TEXT_BYTES = 5
 /** A person can type these for bytes (`hex-bytes.ts`). */
 const HEX_DIGITS = /^(?:0x[\da-f]*|[\da-f]{2}[\da-f ]*)$/i
 
@@ -112,7 +119,7 @@ export function reportedParts(): InnerParts | null {
 
 /** True if the name of a field or type says that its bytes are a hash, a trace id or an address. */
 export function isNumericName(name: string): boolean {
-  return NUMERIC_NAME.test(name)
+  return HASH_NAME.test(name) || ADDRESS_NAME.test(name)
 }
 
 /** Returns the JSON value that shows the bytes. */
@@ -122,7 +129,7 @@ export function showBytes(bytes: Buffer, field: BytesField): string | Partial<Re
   const reading = kind === '@bytes' && field.notation === 'base64' ? kind : readString(text, field)
   const parts = reportedParts()
   parts?.forms.push({ field, kind, reading })
-  if (kind === '@bytes' && !isNumeric) parts?.binary.push({ bytes, text })
+  if (kind === '@bytes' && (!isNumeric || canBeSensitive(bytes, field))) parts?.binary.push({ bytes, text })
   const isDoubtfulText =
     kind === '@utf8' && (observer?.marksAll || (field.notation === 'base64' && HEX_DIGITS.test(text)))
   return kind === reading && !isDoubtfulText ? text : { [kind]: text }
@@ -190,6 +197,16 @@ function describeBytes(bytes: Buffer, field: BytesField) {
   return { kind: '@bytes', text: bytes.toString(field.notation), isNumeric } as const
 }
 
+/** A name does not prove that bytes are a hash, and no masking pattern can find a text or an address in their notation. */
+function canBeSensitive(bytes: Buffer, { name, typeName = '' }: BytesField): boolean {
+  return (
+    ADDRESS_NAME.test(name) ||
+    ADDRESS_NAME.test(typeName) ||
+    EMBEDDED_TEXT.test(bytes.toString('latin1')) ||
+    (bytes.length >= MIN_MASKED_TEXT_BYTES && findText(bytes) !== null)
+  )
+}
+
 function readKind(mark: string | undefined, text: string, { notation }: BytesField): Buffer | null {
   if (/\p{Cs}/u.test(text)) return null
   if (mark === '@utf8') return Buffer.from(text)
@@ -248,5 +265,5 @@ function findText(bytes: Buffer): string | null {
 /** Any 16 bytes can be one, as in .NET's order. A short message with a string inside is none, unless it has the variant of RFC 9562. */
 function isUuid(bytes: Buffer): boolean {
   if (bytes.length !== UUID_BYTES) return false
-  return (bytes.readUInt8(8) & 0xc0) === 0x80 || !/[ -~]{10}/.test(bytes.toString('latin1'))
+  return (bytes.readUInt8(8) & 0xc0) === 0x80 || !EMBEDDED_TEXT.test(bytes.toString('latin1'))
 }

@@ -22,6 +22,7 @@ export function lookInsideBytes(root: AvroType): AvroType {
     if ((type.kind === 'bytes' || type.kind === 'fixed') && type.logical === undefined)
       bytesFields.set(type, {
         name: names.get(type) ?? '',
+        typeName: type.kind === 'fixed' ? type.name.split('.').at(-1) : undefined,
         notation: 'latin1',
         takesPlainUuid: type.kind === 'fixed' && type.sizeBytes === UUID_BYTES,
         isNumeric: numericTypes.has(type) || (type.kind === 'fixed' && isNumericName(type.name)),
