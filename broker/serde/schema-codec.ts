@@ -86,7 +86,7 @@ export interface SchemaCodec {
   messageNameOf?(bytes: Buffer): string
   /** True if a payload that decodes has fields which the schema lacks. Only Protobuf has this method. */
   hasUnknownFields?(bytes: Buffer): boolean
-  /** Adds such fields of `original` to a result of `encode`. Only Protobuf has this method. @throws PayloadError. */
+  /** Adds such fields of `original`, or the own entries of an Avro container's header, to a result of `encode`. @throws PayloadError. */
   keepUnknownFields?(edited: Buffer, original: Buffer): Buffer
   /**
    * Converts the hex digits that a person has written for bytes, unless the text of the original payload has them too.

@@ -40,8 +40,8 @@ export const CONTAINER_CODECS = new Map<string, (block: Buffer, maxBytes: number
 export interface ContainerHeader {
   readonly schemaText: string
   readonly codec: string
-  /** True if the header has entries besides the schema and the codec. */
-  readonly hasOtherMetadata: boolean
+  /** The encoded entries of the header besides the schema and the codec. */
+  readonly otherEntries: readonly Buffer[]
   readonly sync: Buffer
   /** The position of the first block. */
   readonly start: number
@@ -66,14 +66,18 @@ export function isAvroContainer(bytes: Buffer, start = 0, end = bytes.length): b
 export function readContainerHeader(bytes: Buffer): ContainerHeader {
   const cursor = new AvroCursor(bytes, MAGIC.length, bytes.length)
   const readString = () => bytes.toString('utf8', cursor.skipLengthPrefixed(), cursor.position)
-  const entries: [string, string][] = []
-  for (let count = cursor.readBlockCount(); count > 0; count = count - 1 || cursor.readBlockCount())
-    entries.push([readString(), readString()])
-  const metadata = new Map(entries)
+  const metadata = new Map<string, string>()
+  const otherEntries: Buffer[] = []
+  for (let count = cursor.readBlockCount(); count > 0; count = count - 1 || cursor.readBlockCount()) {
+    const [start, name] = [cursor.position, readString()]
+    const isOther = metadata.has(name) || (name !== 'avro.schema' && name !== 'avro.codec')
+    metadata.set(name, readString())
+    if (isOther) otherEntries.push(bytes.subarray(start, cursor.position))
+  }
   return {
     schemaText: metadata.get('avro.schema') ?? '',
     codec: metadata.get('avro.codec') ?? 'null',
-    hasOtherMetadata: entries.length > (metadata.has('avro.codec') ? 2 : 1),
+    otherEntries,
     sync: bytes.subarray(cursor.skip(SYNC_BYTES), cursor.position),
     start: cursor.position,
   }
@@ -162,6 +166,16 @@ export function encodeContainer(
   block.writeBytes(codec === 'deflate' ? zlib.deflateRawSync(Buffer.concat(values)) : Buffer.concat(values))
   const blocks = values.length === 0 ? [] : [block.writtenBytes, SYNC_MARKER]
   return Buffer.concat([MAGIC, header.writtenBytes, SYNC_MARKER, ...blocks])
+}
+
+/** Adds the application's own entries in the header of `original` to a result of `encodeContainer`. */
+export function keepHeaderEntries(edited: Buffer, original: Buffer): Buffer {
+  const entries = isAvroContainer(original) ? readContainerHeader(original).otherEntries : []
+  if (entries.length === 0) return edited
+  // A map can have several blocks, and the later of two equal keys wins.
+  const count = new AvroWriter()
+  count.writeLong(entries.length)
+  return Buffer.concat([MAGIC, count.writtenBytes, ...entries, edited.subarray(MAGIC.length)])
 }
 
 /** Returns true if the text of a value can be a JSON array. */

@@ -30,7 +30,7 @@ export function hasUnknownBytes(bytes: Buffer, open: OpenPart): boolean {
   if (decoded === null || !('text' in decoded) || decoded.format === 'connect') return false
   // Each compressor writes other bytes. The flags of gzip announce a file name, a comment or an extra field.
   if (decoded.format === 'gzip') return bytes[0] === 0x1f && bytes[GZIP_FLAGS_POSITION] !== 0
-  if (decoded.format === 'avro-container') return readContainerHeader(bytes).hasOtherMetadata
+  if (decoded.format === 'avro-container') return readContainerHeader(bytes).otherEntries.length > 0
   const schema = open.payloads.schemaOf(open.part)
   if (schema?.payload.bytes.equals(Buffer.from(decoded.text)) === true) return false
   const encoded = tryEncodePart(decoded.text, open)

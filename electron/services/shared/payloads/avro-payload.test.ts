@@ -1,8 +1,10 @@
 /** Avro without a schema id, and descriptor sets, against bytes that Apache Avro's and Google's libraries wrote. */
+import avsc from 'avsc'
 import { describe, expect, it } from 'vitest'
 import type { AvroSchema } from '#contract/avro-schema'
 import samples from '../../../testing/plain-samples/samples.json' with { type: 'json' }
 import { readDescriptorSet } from '../../producing/read-descriptor-set.ts'
+import { tryEncodeText } from './encode-text.ts'
 import { decodeAs, decodeDetectedValue, openOwnCodec } from './payload-format.ts'
 
 const { schemas, containers } = samples
@@ -78,6 +80,22 @@ describe('an object container', () => {
     const bytes = openOwnCodec(decoded?.avroSchema ?? avro()).encode(text)
     expect(decodeDetectedValue(bytes)).toMatchObject({ text })
     if (decoded?.avroSchema?.container === 'null') expect(bytes.toString('base64')).toBe(containers[name])
+  })
+
+  it('keeps the own entries of its header when it is edited', () => {
+    const header = avsc.Type.forSchema({ type: 'map', values: 'bytes' })
+    const stored = base64(containers.one)
+    const { value: entries, offset } = header.decode(stored, 4)
+    const ownEntries = { ...entries, origin: Buffer.of(0xff, 0) }
+    const original = Buffer.concat([
+      stored.subarray(0, 4),
+      header.toBuffer(ownEntries),
+      stored.subarray(offset),
+    ])
+    const schema = { codec: openOwnCodec(decodeDetectedValue(original)?.avroSchema ?? avro()), id: null }
+    const edited = Buffer.from(Object(tryEncodeText(ORDER_TEXTS[1] ?? '', { schema, original })))
+    expect(decodeDetectedValue(edited)).toMatchObject({ text: ORDER_TEXTS[1] })
+    expect(header.decode(edited, 4).value).toEqual(ownEntries)
   })
 
   it('names a codec that Loupe lacks', () => {

@@ -8,6 +8,7 @@ import {
   canBeList,
   decodeContainer,
   encodeContainer,
+  keepHeaderEntries,
   unpackContainer,
 } from '#broker/serde/avro/avro-container'
 import { listDeclaredNames } from '#broker/serde/avro/avro-names'
@@ -45,6 +46,7 @@ export function openAvroSchema({ avroFiles, message, container }: AvroSchema): S
     ...codec,
     decode: (bytes) => readContainer(bytes).text,
     encode: (text) => encodeContainer(text, { type, schemaText: toAvroJson(file.text), codec: container }),
+    keepUnknownFields: keepHeaderEntries,
     describeText: () =>
       avroTextSchema(canBeList(type) ? { kind: 'array', items: type, properties: {} } : type),
     possibleNames: () => null, // each payload has its own schema
