@@ -3,15 +3,19 @@ import { z } from 'zod'
 import { fieldsOf } from '../base/objects.ts'
 import type { HttpEndpoint } from '../http/http-client.ts'
 import { ServiceClient, type ServiceRuntime } from '../http/service-client.ts'
-import { ServiceError } from '../http/service-error.ts'
+import { nullIfStatus, ServiceError } from '../http/service-error.ts'
 import type { SchemaType } from '../serde/schema-source.ts'
 import { isJson } from '../serde/text-decoder.ts'
 import type { VendorFrame } from '../serde/vendor-frame.ts'
 import { toApicurioUrl } from './apicurio-url.ts'
+import { rankSubject } from './find-schemas-in-topic.ts'
 import { toProxyOutage } from './proxy-outage.ts'
 import type { ResolvedSchema } from './registry-client.ts'
+import { containsTopicName, findTopicOfSubject } from './subject-name.ts'
 
 const MAX_REFERENCES = 1_000
+/** Many topics can share one content, such as the schema of a string. */
+const MAX_ARTIFACTS = 1_000
 /** A plain NotFoundException is for a route that this version of Apicurio lacks. */
 const MISSING_CONTENT =
   /\b(Artifact|Content|Group|Version)NotFoundException\b|^No (artifact|content|version) /
@@ -19,11 +23,42 @@ const References = z.array(
   z.object({ name: z.string(), groupId: z.string().nullish(), artifactId: z.string(), version: z.string() }),
 )
 
+const Artifacts = z.object({
+  artifacts: z.array(z.object({ id: z.string().optional(), artifactId: z.string().optional() })),
+})
+
+/**
+ * A payload does not say whether its id is a global id or a content id, and a serializer can write either. Returns the other
+ * kind if only that kind leads to an artifact that is named after the topic, and otherwise null. @throws ServiceError.
+ */
+export async function findOtherIdKind(
+  apicurio: ServiceClient,
+  { kind, id }: Pick<VendorFrame, 'kind' | 'id'>,
+  topic: string,
+): Promise<'globalId' | 'contentId' | null> {
+  const search = (api: string, idKind: string) =>
+    nullIfStatus(
+      [400, 401, 403, 404, 405, 501],
+      apicurio.request(Artifacts, { path: `${api}/search/artifacts?${idKind}=${id}&limit=${MAX_ARTIFACTS}` }),
+    )
+  const listNames = async (idKind: string) =>
+    ((await search('v2', idKind)) ?? (await search('v3', idKind)))?.artifacts.map(
+      (artifact) => artifact.artifactId ?? artifact.id ?? '',
+    ) ?? null
+  const usualNames = await listNames(kind)
+  if (usualNames === null || usualNames.length === MAX_ARTIFACTS) return null
+  // A mirror such as `east.orders` uses the schemas of `orders`.
+  const isRelated = (name: string) => containsTopicName(topic, findTopicOfSubject(name) ?? name)
+  if (usualNames.some(isRelated)) return null
+  const otherKind = kind === 'globalId' ? 'contentId' : 'globalId'
+  return (await listNames(otherKind))?.some((name) => rankSubject(name, topic) > 0) ? otherKind : null
+}
+
 /** Asks the API of Apicurio 2, and then that of Apicurio 3. @throws ServiceError, with the status 404 only if Apicurio says so. */
 export async function fetchApicurioSchema(
   runtime: ServiceRuntime,
   endpoint: HttpEndpoint,
-  { kind, id }: VendorFrame,
+  { kind, id }: Pick<VendorFrame, 'kind' | 'id'>,
 ): Promise<ResolvedSchema> {
   const client = new ServiceClient(
     runtime,

@@ -10,7 +10,7 @@ import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { findServiceError, nullIfNotFound, ServiceError } from '#broker/http/service-error'
-import { fetchApicurioSchema } from '#broker/registry-client/apicurio-client'
+import { fetchApicurioSchema, findOtherIdKind } from '#broker/registry-client/apicurio-client'
 import { isApicurioUrl } from '#broker/registry-client/apicurio-url'
 import { AmbiguousIdError, findSchemasInTopic } from '#broker/registry-client/find-schemas-in-topic'
 import { findSchemasOfId, type SchemaOfId } from '#broker/registry-client/find-schemas-of-id'
@@ -131,6 +131,7 @@ class RegistryCache {
   /** The loads in progress. The partitions of a scan need the same schema at the same time. */
   readonly loads = new Map<string, Promise<SchemaDecoder>>()
   readonly versions = new BoundedCache<string, SchemaVersions & { readAtMs: number }>(MAX_DECODERS)
+  readonly otherIdKinds = new BoundedCache<string, ReturnType<typeof findOtherIdKind>>(MAX_DECODERS)
   outage: Failure | null = null
   answerCount = 0
   anySchemas: RegistryAnySchemas | null = null
@@ -176,7 +177,7 @@ export class SchemaDecoders {
   }
 
   #nameOf(key: SchemaIdOrGuid): string {
-    return typeof key === 'number' ? `${key} ${this.#topicSubjects[0] ?? ''}` : key
+    return typeof key === 'number' || isBareApicurioKey(key) ? `${key} ${this.#topicSubjects[0] ?? ''}` : key
   }
 
   /** @throws AppError with code `unsupported` if the connection has only AWS Glue. */
@@ -203,13 +204,20 @@ export class SchemaDecoders {
   }
 
   /** Returns the versions that use a schema, in the context that the topic gives its id. */
-  listSubjectVersions(key: SchemaIdOrGuid) {
+  async listSubjectVersions(key: SchemaIdOrGuid) {
+    // The Confluent API would take a global id for a content id.
+    if (this.#apicurio && (await this.#findOtherId(key))) return []
     const decoder = this.#cache.decoders.get(this.#nameOf(key))
     const subject = decoder !== undefined && 'codec' in decoder ? decoder.subject : this.#topicSubjects[0]
     return this.registry.listSubjectVersions(key, { subject })
   }
 
   async #fetchAll(key: SchemaIdOrGuid): ReturnType<typeof findSchemasOfId> {
+    const otherId = this.#apicurio && (await this.#findOtherId(key))
+    if (this.#apicurio && otherId)
+      return [
+        { subject: undefined, schema: await fetchApicurioSchema(systemRuntime, this.#apicurio, otherId) },
+      ]
     if (isVendorKey(key)) return [{ subject: undefined, schema: await this.#fetchFromVendor(key) }]
     if (this.#topic === undefined) return findSchemasOfId(this.registry, key, [])
     return findSchemasInTopic(this.registry, key, this.#topic).catch((error: unknown) => {
@@ -217,6 +225,17 @@ export class SchemaDecoders {
         ? new AppError('unsupported', error.message, { cause: error })
         : error
     })
+  }
+
+  /** Returns null unless the topic's serializer writes another kind of Apicurio's ids than its frame suggests. */
+  async #findOtherId(key: SchemaIdOrGuid) {
+    const [api, topic] = [this.#registry?.apicurio, this.#topic]
+    if (!api || topic === undefined || (typeof key !== 'number' && !isBareApicurioKey(key))) return null
+    const usual = parseVendorKey(typeof key === 'number' ? `apicurio:contentId:${key}` : key)
+    const kind = await this.#cache.otherIdKinds.getOrCreate(this.#nameOf(key), () =>
+      findOtherIdKind(api, usual, topic),
+    )
+    return kind && { kind, id: usual.id }
   }
 
   async #fetchFromVendor(key: string): Promise<ResolvedSchema> {
@@ -417,4 +436,9 @@ export class SchemaDecoders {
     this.#cache.failures.set(this.#nameOf(key), failure)
     return failure
   }
+}
+
+/** True for an id of Apicurio in a payload. Only a header says of which kind an id is. */
+function isBareApicurioKey(key: string): boolean {
+  return key.startsWith('apicurio:') && !key.includes(':header')
 }
