@@ -3,33 +3,29 @@
  * where that can happen, and `DESCRIBE` tells the types there without reading a row. Such a text is converted to UTC first.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { describeError } from '#broker/base/logger'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { parseQuery } from './query-tree.ts'
+import { applyZonesInReaders, toZonedName } from './reader-zones.ts'
 import { allNodes, listOperands, listResults, type SyntaxNode } from './syntax-tree.ts'
-import { printEdited, type TreeEdit } from './tree-edits.ts'
+import { printEdited, type TreeEdit, testTypes } from './tree-edits.ts'
 
 /** A time that is followed by an offset other than zero, or by the name of a zone other than UTC. */
 const ZONED_TIME = /^\s*\d{4}[-/]\d\d?[-/]\d\d?[T ]+\d\d?:[\d:.]+(\s*[+-][0:]*[1-9]|\s+(?!UTC\s*$)[a-z])/i
-const MARK = 'loupe_type'
 const TYPES_WITHOUT_ZONE = "'TIMESTAMP', 'TIMESTAMP_S', 'TIMESTAMP_MS', 'TIMESTAMP_NS'"
 /** A text that is only a time of day stays as it is. */
 const TEXT_IN_UTC = `coalesce(TRY_CAST(trim(x::VARCHAR, '"') AS TIMESTAMPTZ)::TIMESTAMP::VARCHAR, trim(x::VARCHAR, '"'))`
+const TYPE_WITHOUT_ZONE = /^(?:date|datetime|timestamp(?:_[mnu]?s)?)$/i
 /** These take each argument as a text. */
 const TEXT_FUNCTION = /^(?:\|\||concat\w*|format|printf|row|struct_pack|json_\w+)$/i
 
 /** Returns the query itself if it needs no change. */
-export async function applyZones(connection: DuckDBConnection, query: string): Promise<string> {
-  if (!/\btime|\bdate|\d:\d/i.test(query)) return query
+export async function applyZones(connection: DuckDBConnection, written: string): Promise<string> {
+  if (!/\btime|\bdate|\d:\d/i.test(written)) return written
+  const query = await applyZonesInReaders(connection, written)
   const tree = await parseQuery(connection, query)
   const nodes = allNodes(tree)
-  /** Binds a copy in which each operand is wrapped in an expression that fails for these types. */
-  const hasType = async (operands: readonly SyntaxNode[], types: string) => {
-    if (operands.length === 0) return false
-    const sql = `if(struct_extract({a: true}, if(typeof(x) IN (${types}), '${MARK}', 'a')), x, x)`
-    const text = await printEdited(connection, tree, new Map(operands.map((operand) => [operand, { sql }])))
-    return (await connection.run(`DESCRIBE FROM (${text})`).then(() => '', describeError)).includes(MARK)
-  }
+  const hasType = (operands: readonly SyntaxNode[], types: string) =>
+    testTypes(connection, tree, { operands, condition: `typeof(x) IN (${types})` })
   const edits = new Map<SyntaxNode, TreeEdit>()
   const convertLiteral = async (node: SyntaxNode) => {
     const text = node.literal?.text ?? ''
@@ -57,6 +53,17 @@ export async function applyZones(connection: DuckDBConnection, query: string): P
         edits.set(child, { sql: TEXT_IN_UTC })
       else if (isComputed(child) && (await hasType([child], "'TIMESTAMP WITH TIME ZONE'")))
         edits.set(child, { sql: 'x::TIMESTAMP' })
+    } else if (
+      type !== undefined &&
+      allNodes(type).some(({ type_name: name = '' }) => TYPE_WITHOUT_ZONE.test(name))
+    ) {
+      const condition = "regexp_matches(typeof(x), 'VARCHAR|JSON')"
+      const zonedCast = { ...node, alias: '', type_expr: addZones(type) }
+      if (
+        child.literal !== undefined ||
+        (await testTypes(connection, tree, { operands: [child], condition }))
+      )
+        edits.set(node, { sql: 'x', operand: { ...node, child: zonedCast } })
     } else if (!TEXT_FUNCTION.test(node.function_name ?? '')) {
       const operands = [...listOperands(node), ...listResults(node)]
       const literals = operands.filter(isZonedTime)
@@ -72,6 +79,14 @@ export async function applyZones(connection: DuckDBConnection, query: string): P
 
 export function isCastWithoutZone({ type_expr: type }: SyntaxNode): boolean {
   return /^(?:datetime|timestamp(?:_[mnu]?s)?)$/i.test(type?.type_name ?? '')
+}
+
+/** Returns a list, struct or map type whose times have a zone. */
+function addZones(type: SyntaxNode): SyntaxNode {
+  const { type_name: name = '', children } = type
+  if (!TYPE_WITHOUT_ZONE.test(name)) return children ? { ...type, children: children.map(addZones) } : type
+  const zonedName = toZonedName(name)
+  return { ...type, type_name: zonedName, qualified_name: { path: [zonedName] } }
 }
 
 function isZonedTime({ literal }: SyntaxNode): boolean {

@@ -55,8 +55,9 @@ export class DuckDbSession {
       () => instance.connect(),
       () => instance.closeSync(),
     )
+    // With `type_pushdown`, a cast of a CSV column parses the text again as the new type, and so ignores its time zone.
     await session.withConnection(new AbortController().signal, (connection) =>
-      connection.run("SET GLOBAL TimeZone = 'UTC'"),
+      connection.run("SET GLOBAL TimeZone = 'UTC'; SET GLOBAL disabled_optimizers = 'type_pushdown'"),
     )
     return session
   }

@@ -376,6 +376,10 @@ it.each([
   'try(zoned::TIMESTAMP) = seen',
   "replace(zoned, 'T03', 'T01')::DATE = '2023-12-31' AND date(replace(zoned, 'T03', 'T01')) = '2023-12-31'",
   "zoned::TIME = '01:00' AND zoned::TIMESTAMPTZ::TIME = '01:00' AND zoned[12:19]::TIME = '03:00'",
+  '[zoned]::TIMESTAMP[] = [seen] AND to_json([zoned])::TIMESTAMP_NS[] = [seen] AND [seen]::TIMESTAMP[1] = [seen]',
+  '({timestamp: zoned, b: [zoned]}::STRUCT(timestamp VARCHAR, b DATETIME[])).b[1] = seen',
+  "'[2024-01-01T01:00:00+02:00]'::DATE[] = [DATE '2023-12-31'] AND TRY_CAST(['x'] AS TIMESTAMP[])[1] IS NULL",
+  `from_json(to_json({timestamp: zoned}), '{"timestamp": "TIMESTAMP"}')::VARCHAR = {timestamp: seen}::VARCHAR`,
   'TRY_CAST(to_json(zoned) AS TIMESTAMP_NS) = seen',
   "TIMESTAMP '2024-01-01 02:00:00 CET' = seen",
   "max(seen) = '2024-01-01T03:00:00+02:00'",
@@ -387,6 +391,22 @@ it.each([
 ])('applies the zone in %s', async (condition) => {
   const from = "(SELECT '2024-01-01T03:00:00+02:00' AS zoned, TIMESTAMP '2024-01-01 01:00:00' AS seen)"
   expect(await app.run(`SELECT ${condition} FROM ${from}`)).toMatchObject({ rows: [['true']], notes: [] })
+})
+
+it.each([
+  "SELECT t FROM read_csv('a.csv', types = {t: 'TIMESTAMP'})",
+  "SELECT r.u FROM read_csv('a.csv', header = true, types := ['timestamp(3)']) r(u)",
+  "SELECT t::TIMESTAMP FROM read_csv('a.csv', header = true)",
+  "SELECT l[1].timestamp FROM read_json('a.json', columns = {l: 'STRUCT(timestamp DATETIME)[]'})",
+])('applies the zone of a file in %s', async (text) => {
+  const time = '2024-01-01T03:00:00+02:00'
+  fs.writeFileSync(path.join(filesFolder, 'a.json'), JSON.stringify({ l: [{ timestamp: time }] }))
+  expect((await query(`t\n${time}\n`, text)).rows).toEqual([['2024-01-01 01:00:00']])
+})
+
+it('casts the bytes of a negative key to that number', async () => {
+  const keys = "unnest(['0xffffffff', '0xfffffffffffffffe', '0x00000007', '12']) t(_key)"
+  expect((await app.run(`SELECT _key::BIGINT FROM ${keys}`)).rows.join()).toBe('-1,-2,7,12')
 })
 
 it.each([

@@ -24,6 +24,7 @@ import { NodeTokens } from './node-tokens.ts'
 import { warnOfNullInList } from './null-in-list.ts'
 import { bindParameters, parseToSyntaxTree } from './parse-statement.ts'
 import { withShapeCounts } from './shape-notes.ts'
+import { signKeys } from './signed-keys.ts'
 import { listSometimesLists, resolveListsAsText } from './sometimes-lists.ts'
 import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { RESULT_SETTINGS_SQL, selectRows } from './stored-result.ts'
@@ -224,7 +225,7 @@ async function execute(
       const untyped = await resolveListsAsText(declared.statement, { connection, listNames, parse })
       const typedText = await applyZones(
         connection,
-        await typeOperands(untyped, { connection, tables, textLists }),
+        await signKeys(connection, await typeOperands(untyped, { connection, tables, textLists })),
       )
       const resolved = await chooseText(connection, untyped, typedText)
       const { text } = resolved

@@ -87,7 +87,8 @@ export interface SyntaxNode {
   /** The parts of a cast. */
   readonly try_cast?: boolean
   readonly child?: SyntaxNode
-  readonly type_expr?: { readonly type_name?: string }
+  readonly type_expr?: SyntaxNode
+  readonly type_name?: string
   readonly literal?: { readonly kind: string; readonly text?: string }
 }
 

@@ -1,7 +1,10 @@
 /** Changes expressions in the syntax tree of a statement, and prints the statement again. The columns keep their names. */
 import type { DuckDBConnection } from '@duckdb/node-api'
+import { describeError } from '#broker/base/logger'
 import { parseQuery, printQuery } from './query-tree.ts'
 import { allNodes, type SerializedSql, type SyntaxNode } from './syntax-tree.ts'
+
+const MARK = 'loupe_type'
 
 /** `sql` is an expression in which `x` stands for `operand`, or else for the node that is replaced. */
 export interface TreeEdit {
@@ -46,8 +49,20 @@ export async function printEdited(
   return printQuery(connection, copyInside({ ...tree, alias: '' }))
 }
 
+/** True if `condition` holds for the type of an operand `x`. Binds a copy in which each operand then fails, and reads no row. */
+export async function testTypes(
+  connection: DuckDBConnection,
+  tree: SerializedSql,
+  { operands, condition }: { readonly operands: readonly SyntaxNode[]; readonly condition: string },
+): Promise<boolean> {
+  if (operands.length === 0) return false
+  const sql = `if(struct_extract({a: true}, if(${condition}, '${MARK}', 'a')), x, x)`
+  const text = await printEdited(connection, tree, new Map(operands.map((operand) => [operand, { sql }])))
+  return (await connection.run(`DESCRIBE FROM (${text})`).then(() => '', describeError)).includes(MARK)
+}
+
 /** `replace` returns the replacement of a node, or null to keep it. A replacement is not searched. */
-function replaceNodes(root: SyntaxNode, replace: (node: SyntaxNode) => SyntaxNode | null): SyntaxNode {
+export function replaceNodes(root: SyntaxNode, replace: (node: SyntaxNode) => SyntaxNode | null): SyntaxNode {
   const visit = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value
     if (Array.isArray(value)) return value.map(visit)
