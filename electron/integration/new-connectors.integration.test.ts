@@ -223,6 +223,11 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
     await waitForFailure('sink', 'a flattened record cannot express')
   })
 
+  it('refuses a second sink for a table that the first one can empty', async () => {
+    const { stderr } = await applyFile({ ...eventSinkOf('guest', 'events'), name: 'second' })
+    expect(stderr).toContain('truncate.enabled=false in events')
+  })
+
   it('fails a flattened capture at a truncate, and continues as its error says', async () => {
     await postgres.query('CREATE TABLE cart (id int PRIMARY KEY); INSERT INTO cart VALUES (1)')
     const { transforms, 'transforms.flat.type': type } = sinkConfig()

@@ -1,4 +1,4 @@
-/** Asks Loupe's worker whether the database proves that a mask or an exclusion hides nothing, or that a new sink has no table. */
+/** Asks Loupe's worker whether the database proves that a mask or an exclusion hides nothing, or that a new sink has no table of its own. */
 import { z } from 'zod'
 import { AssertionError } from '#broker/base/assert'
 import { hasHidingSetting } from '#broker/base/hiding-settings'

@@ -9,6 +9,7 @@ import type { HttpRequest } from '../../../http/http-request.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
 import { getJsonProperty, type JsonNode } from '../../../serde/json-text/json-node.ts'
 import { checkConfig, listWorkerConverters } from '../checks/check-config.ts'
+import { findTruncatingSinks } from '../connectors/debezium/truncates.ts'
 import { CONNECT_VERSION, findPlugin } from '../find-plugin.ts'
 import type { ConnectorPlugin, PluginContext } from '../plugin.ts'
 import { readWarnings } from '../runtime/kept-warnings.ts'
@@ -134,13 +135,15 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
     {
       method: 'POST',
       path: '/loupe/inspect',
-      handle: async (request) =>
-        jsonReply({
-          findings:
-            (await callConnector(worker, { request }, (connector, ...args) =>
-              connector.inspect?.(...args),
-            )) ?? [],
-        }),
+      handle: async (request) => {
+        const config = withoutNulls(readSettingValues(getJsonProperty(await readBody(request), 'config')))
+        const findings = await callConnector(worker, { request, config }, (connector, ...args) =>
+          connector.inspect?.(...args),
+        )
+        const { topics } = worker.parts
+        const others = topics.connectorNames().map((name) => ({ ...topics.configOf(name), name }))
+        return jsonReply({ findings: [...(findings ?? []), ...findTruncatingSinks(config, others)] })
+      },
     },
     {
       method: 'POST',

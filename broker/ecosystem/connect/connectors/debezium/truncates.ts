@@ -1,4 +1,5 @@
 /** What a task does at a truncate that it cannot pass on or apply. Java goes on, and the copy keeps the old rows. */
+import type { Finding } from '../../plugin.ts'
 import { type Config, type SettingDefinition, splitList } from '../../settings.ts'
 
 /** The default keeps the behaviour of Java. A new connector gets `fail` from `completeConfig`. */
@@ -34,4 +35,29 @@ export function canShareTable(config: Config): boolean {
   if (!format.includes('${source.table}') || topics.length === 0) return true
   // The topic of a captured table ends with the name of the table.
   return new Set(topics.map((topic) => topic.split('.').at(-1)?.toLowerCase())).size < topics.length
+}
+
+/** True if two JDBC sinks name the same table, and can write different topics to it. */
+export function shareTable(sink: Config, other: Config): boolean {
+  const toTarget = (config: Config) =>
+    `${config['connection.url']} ${config['collection.name.format'] || config['table.name.format'] || '${topic}'}`
+  return (
+    sink['name'] !== other['name'] &&
+    !toTarget(sink).includes('${topic}') &&
+    toTarget(other) === toTarget(sink) &&
+    canShareTable({ ...sink, topics: `${sink['topics']},${other['topics']}` })
+  )
+}
+
+/** Finds the sinks whose truncates would also delete the rows of a new sink. */
+export function findTruncatingSinks(sink: Config, others: readonly Config[]): Finding[] {
+  return others
+    .filter((other) => other['truncate.enabled'] === 'true' && other[TRUNCATES_SETTING.name] === 'fail')
+    .filter((other) => shareTable(sink, other))
+    .map(({ name }) => ({
+      level: 'error',
+      isMistake: true,
+      text: `The sink ${name} writes the same table, and empties it when its source is truncated.`,
+      fix: `Set truncate.enabled=false in ${name} first, or name another table in table.name.format.`,
+    }))
 }
