@@ -10,6 +10,7 @@ import { parseProtoFile } from '../protobuf/parse-protobuf.ts'
 import type { SchemaText } from '../schema-codec.ts'
 import { Decimal } from '../values/decimal.ts'
 import { DataError } from './data-error.ts'
+import { reportLoss } from './read-losses.ts'
 import {
   type Data,
   LOGICAL_NAMES,
@@ -116,7 +117,12 @@ function compileItem(field: protobuf.Field, readers: Map<protobuf.Type, Reader |
   if (type.endsWith('64'))
     return {
       schema: /^(u|f)/.test(type) ? UINT64_SCHEMA : { type: 'int64' },
-      read: (long) => toInt64(BigInt.asIntN(64, BigInt(String(long)))),
+      read: (long) => {
+        const number = BigInt(String(long))
+        const signed = BigInt.asIntN(64, number)
+        if (signed !== number) reportLoss('unsigned', field.name)
+        return toInt64(signed)
+      },
     }
   return { schema: { type: /^(u|f)/.test(type) ? 'int64' : 'int32' }, read: Number }
 }
@@ -135,7 +141,10 @@ function compileKnownMessage(
     schema: { type: kind === 'timestamp' ? 'int64' : 'int32', name: LOGICAL_NAMES[kind], version: 1 },
     read: (message) => read((name) => Number(String(get(message, name)))),
   })
-  const toMs = (seconds: number, nanos: number) => seconds * 1_000 + Math.floor(nanos / 1_000_000)
+  const toMs = (seconds: number, nanos: number) => {
+    if (nanos % 1_000_000 !== 0) reportLoss('fraction', field.name)
+    return seconds * 1_000 + Math.floor(nanos / 1_000_000)
+  }
   switch (type.fullName.slice(1)) {
     case 'google.protobuf.Timestamp':
       return timeReader('timestamp', (part) => toMs(part('seconds'), part('nanos')))

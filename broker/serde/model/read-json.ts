@@ -4,6 +4,7 @@ import { getJsonProperty, type JsonNode } from '../json-text/json-node.ts'
 import { Decimal } from '../values/decimal.ts'
 import { DataError } from './data-error.ts'
 import { formatJavaFloat } from './java-text.ts'
+import { reportLoss } from './read-losses.ts'
 import { findField, LOGICAL_NAMES, type PrimitiveType, type Schema, Struct, type Value } from './schema.ts'
 
 const INTEGER_BITS: Readonly<Record<string, number>> = { int8: 8, int16: 16, int32: 32, int64: 64 }
@@ -92,7 +93,11 @@ function readTypedValue(schema: Schema, node: JsonNode, replacesNull: boolean): 
     case 'struct': {
       if (node.kind !== 'object') return undefined
       const nodes: JsonNode[] = []
-      for (const { key, value } of node.entries) nodes[findField(schema, key)] = value
+      for (const { key, value } of node.entries) {
+        const index = findField(schema, key)
+        if (index >= 0) nodes[index] = value
+        else if (value.kind !== 'null') reportLoss('undeclared', key)
+      }
       const values = schema.fields.map((field, index) => {
         try {
           return read(field.schema, nodes[index])

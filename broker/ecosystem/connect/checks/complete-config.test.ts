@@ -141,6 +141,12 @@ it('makes only a new JDBC source in Loupe wait for open transactions', () => {
   ])
 })
 
+it('makes a new sink in Loupe fail at a record that its converter cannot hold', () => {
+  const config = { ...SINK, 'connector.class': 'FileStreamSink', 'value.converter': 'ProtobufConverter' }
+  expect(add(config)).toEqual({ 'value.converter.loupe.losses': 'fail' })
+  expect([add(config, beside(config)), add(config, JAVA)]).toEqual([{}, {}])
+})
+
 describe('a slot', () => {
   const second = { ...FILTERED, name: 'My-second' }
   const own = { ...MODE, 'slot.name': 'debezium_my_second', 'publication.name': 'debezium_my_second_tables' }

@@ -3,10 +3,16 @@
  * means the same on a Java worker. A setting that the config has is never changed. Connect's own routes do not use this.
  */
 import { createHash } from 'node:crypto'
-import { canShareTable, routesTopics, TRUNCATES_SETTING } from '../connectors/debezium/truncates.ts'
+import {
+  canShareTable,
+  routesTopics,
+  shareTable,
+  TRUNCATES_SETTING,
+} from '../connectors/debezium/truncates.ts'
 import { OPEN_TRANSACTIONS_SETTING } from '../connectors/jdbc/open-transactions.ts'
 import { KEY_COLUMNS_SETTING } from '../connectors/jdbc/sink-rows.ts'
 import { RECREATED_TOPICS_SETTING } from '../connectors/jdbc/stale-rows.ts'
+import { LOSSES_SETTING } from '../converters/guard-losses.ts'
 import { findConflict } from '../runtime/find-conflict.ts'
 import { type Config, splitList } from '../settings.ts'
 import { toView } from './check-config.ts'
@@ -96,6 +102,10 @@ export function completeConfig(config: Config, facts: CompletionFacts): Addition
       settings:
         pollsChanges(view) && runsInLoupe(view, facts) ? { [OPEN_TRANSACTIONS_SETTING.name]: 'wait' } : {},
       reason: 'A poll waits for open transactions, so that it does not miss the rows that they commit later.',
+    },
+    {
+      settings: refuseLosses(view, facts),
+      reason: 'If Connect cannot hold a part of a record, the task fails instead of dropping that part.',
     },
     {
       settings: keepDecimals(view, facts, config),
@@ -200,6 +210,12 @@ function keepDecimals(view: ConfigView, { workerConverters }: CompletionFacts, r
   return settings.find((each) => DECIMAL_MODE in each) ?? Object.fromEntries(settings.flatMap(Object.entries))
 }
 
+function refuseLosses(view: ConfigView, facts: CompletionFacts): Config {
+  if (view.connector.plugin?.type !== 'sink' || !runsInLoupe(view, facts)) return {}
+  const steps = view.steps.filter(({ shortName }) => /^(Protobuf|JsonSchema)Converter$/.test(shortName))
+  return Object.fromEntries(steps.map(({ prefix }) => [prefix + LOSSES_SETTING.name, 'fail']))
+}
+
 function keepNulls(view: ConfigView, facts: CompletionFacts, rawConfig: Config): Config {
   const { workerConverters } = facts
   // Java reads the settings of a converter only if the connector names the converter.
@@ -249,15 +265,7 @@ function planTruncates(
   }
   if (flattens || !isDebeziumSink(config) || !writesByKey)
     return { settings: {}, canFail: writesByKey && flattens }
-  const toTarget = (sink: Config) =>
-    `${sink['connection.url']} ${sink['collection.name.format'] ?? sink['table.name.format'] ?? '${topic}'}`
-  const hasSameTable = (other: Config) =>
-    other['name'] !== config['name'] &&
-    toTarget(other) === toTarget(config) &&
-    canShareTable({ ...config, topics: `${config['topics']},${other['topics']}` })
-  const isShared =
-    canShareTable(config) ||
-    (!toTarget(config).includes('${topic}') && connectors.some(({ config: other }) => hasSameTable(other)))
+  const isShared = canShareTable(config) || connectors.some(({ config: other }) => shareTable(config, other))
   return { settings: isShared ? {} : { 'truncate.enabled': 'true' }, canFail: true }
 }
 

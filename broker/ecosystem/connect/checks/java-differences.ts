@@ -37,6 +37,8 @@ const WITHOUT_GUARD: Config = {
     'the fields that are only in the key are not written, and the changes of a table are appended as rows',
   'loupe.open.transactions=wait':
     'a poll misses the rows of a transaction that commits after a later id or time was read. In a mode with timestamps, set timestamp.delay.interval.ms above your longest transaction',
+  'loupe.losses=fail':
+    'the converter drops undeclared JSON properties and the microseconds of Protobuf times without an error',
   'loupe.recreated.topics=fail': 'the table keeps its old rows after a topic is deleted and created again',
 }
 
@@ -460,9 +462,9 @@ export const JAVA_DIFFERENCES = {
     text: 'Java ignores the settings that start with `loupe.`. **Export** says what they no longer prevent.',
     find: ({ config }) =>
       Object.entries(config)
-        .filter(([setting]) => setting.startsWith('loupe.'))
+        .filter(([setting]) => setting.startsWith('loupe.') || setting.endsWith('.loupe.losses'))
         .map(([setting, value]) => {
-          const effect = WITHOUT_GUARD[`${setting}=${value.toLowerCase()}`]
+          const effect = WITHOUT_GUARD[`${setting.slice(setting.indexOf('loupe.'))}=${value.toLowerCase()}`]
           const message = ignored(setting, effect === undefined ? '' : `, so ${effect}`)
           return { setting, message, fix: { [setting]: '' }, isLossy: effect !== undefined }
         }),

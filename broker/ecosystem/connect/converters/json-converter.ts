@@ -8,6 +8,7 @@ import { type Data, NULL_DATA, type Schema, type Value } from '../../../serde/mo
 import { createJsonWriter } from '../../../serde/model/write-json.ts'
 import type { ConverterPlugin } from '../plugin.ts'
 import { refused, withoutEffect } from '../settings.ts'
+import { guardLosses, LOSSES_SETTING } from './guard-losses.ts'
 import { hasDefaults, listReplacedNulls } from './replaced-nulls.ts'
 
 /** The plugin. */
@@ -34,10 +35,13 @@ export const jsonConverter: ConverterPlugin = {
       default: 'true',
       doc: 'Whether null becomes the default of its field.',
     },
+    LOSSES_SETTING,
     ...withoutEffect('schemas.cache.size'),
     ...refused('schema.content'),
   ],
-  create: (settings, { noteChange }) => {
+  create: (settings, context) => {
+    const { noteChange } = context
+    const guard = guardLosses(settings, context)
     const replacesNull = settings.flag('replace.null.with.default')
     const noteNulls = (data: Data) => {
       for (const field of listReplacedNulls(data)) noteChange?.({ field, cause: 'default' })
@@ -63,7 +67,7 @@ export const jsonConverter: ConverterPlugin = {
       toData: (bytes, topic) => {
         if (bytes === null) return NULL_DATA
         return hasEnvelope
-          ? readEnvelope(bytes, topic)
+          ? guard(() => readEnvelope(bytes, topic))
           : { schema: null, value: readSchemalessJson(parseJsonBytes(bytes)) }
       },
     }

@@ -18,6 +18,7 @@ import { ConfigError, describeCause, RetriableError } from '../../errors.ts'
 import type { Converter, ConverterPlugin, NoteChange, PluginContext } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { toConnectError, toEndpoint } from '../../system/http-service.ts'
+import { guardLosses, LOSSES_SETTING } from '../guard-losses.ts'
 import { listNullCollections } from '../replaced-nulls.ts'
 
 const MAX_CACHED_SCHEMAS = 1_000
@@ -53,6 +54,7 @@ const SETTINGS: readonly SettingDefinition[] = [
     type: 'LIST',
     doc: 'The names of write rules, such as an ENCRYPT rule, without which records may be written.',
   },
+  LOSSES_SETTING,
   ...['key', 'value'].map((part) => ({
     name: `${part}.subject.name.strategy`,
     default: `${STRATEGY_PACKAGE}.TopicNameStrategy`,
@@ -108,6 +110,7 @@ class RegistryConverter implements Converter {
   readonly #context: PluginContext & { readonly noteChange?: NoteChange }
   readonly #subjects = new BoundedCache<string, Promise<string>>(MAX_CACHED_SCHEMAS)
   readonly #registry: RegistryClient
+  readonly #guard: ReturnType<typeof guardLosses>
   /** By topic, whose subject decides the context of an id. */
   readonly #readers = new BoundedCache<string, BoundedCache<SchemaIdOrGuid, (payload: Buffer) => Data>>(
     MAX_CACHED_SCHEMAS,
@@ -126,6 +129,7 @@ class RegistryConverter implements Converter {
     this.#settings = settings
     this.#context = context
     this.#part = context.isKey ? 'key' : 'value'
+    this.#guard = guardLosses(settings, context)
     this.#registry = new RegistryClient(context, findRegistry(settings, context), {
       followsRedirects: false,
       toError: toConnectError,
@@ -244,7 +248,7 @@ class RegistryConverter implements Converter {
     const read = asDataErrors(() => format.createReader(schema))
     return this.#readers
       .getOrCreate(topic, () => new BoundedCache(MAX_CACHED_SCHEMAS))
-      .getOrCreate(key, () => (payload) => asDataErrors(() => read(payload)))
+      .getOrCreate(key, () => (payload) => asDataErrors(() => this.#guard(() => read(payload))))
   }
 }
 
