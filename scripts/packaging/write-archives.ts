@@ -25,7 +25,7 @@ export function writeArchives(platform: Platform, target: string): void {
     const problems = findBinaryProblems(folder, platform)
     if (problems.length > 0)
       throw new TypeError(`The files for ${platform.name} are wrong. ${problems.join(' ')}`)
-    // With gzip, the others exceed 70 MB. The tar of Windows 10 cannot read xz.
+    // With gzip, or a level of xz below 4, the others exceed 70 MB. The tar of Windows 10 cannot read xz.
     const archive = `loupe-${version}-${platform.name}.tar.${platform.os === 'win32' ? 'gz' : 'xz'}`
     run('tar', ['-caf', archive, 'loupe'], scratch)
     fs.copyFileSync(path.join(scratch, archive), path.join(target, archive))
@@ -121,7 +121,7 @@ function writeZip(file: string, files: Files): void {
 
 function run(program: string, args: string[], cwd: string): void {
   if (
-    spawnSync(program, args, { cwd, stdio: 'inherit', env: { XZ_OPT: '-1 -T0', ...process.env } }).status !==
+    spawnSync(program, args, { cwd, stdio: 'inherit', env: { XZ_OPT: '-4 -T0', ...process.env } }).status !==
     0
   )
     throw new TypeError(`${program} ${args.join(' ')} failed.`)
