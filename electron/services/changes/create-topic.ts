@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { ChangeHandler } from '../shared/changes/change-handler.ts'
-import { createTopicCommand, createTopics } from '../shared/changes/create-topic.ts'
+import { createTopicCommand, createTopics, validateTopics } from '../shared/changes/create-topic.ts'
 import { readSameTopic } from '../shared/changes/identity.ts'
 import { toOutcome } from '../shared/changes/outcome.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
@@ -15,10 +15,10 @@ import { toErrorMessage } from './result-or-error-message.ts'
 export const createTopic: ChangeHandler<Extract<ClusterChange, { type: 'createTopic' }>> = {
   targetOf: ({ topic }) => `createTopic/${topic}`,
   describe: async (changes, { client, address, clock, signal }) => {
-    const { errors } = await createTopics(
+    const errors = await validateTopics(
       client,
       changes.map((change) => ({ ...change, name: change.topic })),
-      { clock, signal, validateOnly: true },
+      { clock, signal },
     )
     const descriptions = []
     for (const change of changes) {

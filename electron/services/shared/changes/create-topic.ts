@@ -1,6 +1,7 @@
 /** Creates topics, for the `createTopic` change and for the topic of the roles. */
 import { type KafkaClient, KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { waitUntil } from '#broker/base/wait-until'
 import { waitForLeaders } from '../cluster/wait-for-leaders.ts'
 import { inParallel } from '../runtime/in-parallel.ts'
 
@@ -17,6 +18,8 @@ const MAX_RECORDS_PER_REQUEST = 5_000
 const ASSUMED_PARTITION_COUNT = 50
 /** A broker answers the requests of a connection in order, so more requests could exceed their timeouts. */
 const MAX_PARALLEL_REQUESTS = 2
+const DELETION_TIMEOUT_MS = 15_000
+const DELETION_POLL_MS = 250
 
 /** Returns the errors by topic, and the ids of the other topics when they have leaders. With `validateOnly`, creates nothing. */
 export async function createTopics(
@@ -56,6 +59,27 @@ export async function createTopics(
   if (!validateOnly && createdNames.length > 0)
     await waitForLeaders(client, createdNames, options).catch(() => {}) // the topics exist anyway
   return { errors, topicIds }
+}
+
+/** Returns the errors that creating the topics would have. With ZooKeeper, a deleted topic keeps its name for a while, so this waits for such names. */
+export async function validateTopics(
+  client: KafkaClient,
+  topics: readonly NewTopic[],
+  { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
+): Promise<Map<string, KafkaError>> {
+  let errors = new Map<string, KafkaError>()
+  const isSettled = async () => {
+    ;({ errors } = await createTopics(client, topics, { clock, signal, validateOnly: true }))
+    const names = [...errors].flatMap(([name, { errorName }]) =>
+      errorName === 'TOPIC_ALREADY_EXISTS' ? name : [],
+    )
+    if (names.length === 0) return true
+    const metadata = await client.metadata({ topics: names, fresh: true, signal })
+    return names.every((name) => metadata.topics.get(name)?.error?.errorName !== 'UNKNOWN_TOPIC_OR_PARTITION')
+  }
+  // After the timeout, the errors name the topics.
+  await waitUntil(isSettled, { clock, signal, timeoutMs: DELETION_TIMEOUT_MS, intervalMs: DELETION_POLL_MS })
+  return errors
 }
 
 /** Returns the equivalent command, without `--bootstrap-server`. */
