@@ -93,15 +93,15 @@ const TABLE: Readonly<Record<string, readonly [string, ...AggregateVariant[]]>> 
     variant('x DOUBLE, y DOUBLE', 'DOUBLE', correlation),
   ],
   COLLECT_LIST: [
-    `The first ${MAX_COLLECTED} values.`,
+    `The values. The query stops above ${MAX_COLLECTED}, unless you set ksql.functions.collect_list.limit to keep only the first ones.`,
     variant('value T', 'ARRAY<T>', (call) => collect(call, 'list')),
   ],
   COLLECT_SET: [
-    `The first ${MAX_COLLECTED} distinct values.`,
+    'Like COLLECT_LIST, for distinct values. The setting contains collect_set.',
     variant('value T', 'ARRAY<T>', (call) => collect(call, 'set')),
   ],
   HISTOGRAM: [
-    `How often each of the first ${MAX_COLLECTED} distinct texts occurs.`,
+    `How often each text occurs. The query stops above ${MAX_COLLECTED} distinct texts.`,
     variant('value STRING', 'MAP<STRING, BIGINT>', histogram),
   ],
   ATTR: ['The value that all rows share, or null if they differ.', variant('value T', 'T', attribute)],
@@ -294,13 +294,15 @@ function variance(finish: (variance: number) => number): Aggregation {
 }
 
 function collect({ resultType, properties, followsSql }: Call, kind: 'list' | 'set'): Aggregation {
-  const limit = Number(properties[`ksql.functions.collect_${kind}.limit`] ?? MAX_COLLECTED)
+  const setting = `ksql.functions.collect_${kind}.limit`
+  const limit = Number(properties[setting] ?? MAX_COLLECTED)
   const add = (items: List, value: SqlValue): List => {
     if (kind === 'set' && items.some((item) => areEqual(item, value))) return items
     if (items.length < limit) return [...items, value]
-    if (!followsSql) return items
+    // ksqlDB also leaves out values at its default limit. Loupe does so only at a limit that the user has chosen.
+    if (!followsSql && properties[setting] !== undefined) return items
     throw new KsqlError(
-      `A group has more than ${limit} values. To keep more, run SET 'ksql.functions.collect_${kind}.limit' = '${limit * 10}'; before the query.`,
+      `A group has more than ${limit} values. To keep ${followsSql ? 'more' : `the first ${limit * 10}`}, run SET '${setting}' = '${limit * 10}'; before the query.`,
       undefined,
       { code: 'advised' },
     )
@@ -318,10 +320,11 @@ function collect({ resultType, properties, followsSql }: Call, kind: 'list' | 's
   }
 }
 
-/** Counts each different value. */
-function tally(type: SqlType): Aggregation {
+/** Counts each different value. `onFull` is called for a value that finds no room. */
+function tally(type: SqlType, onFull?: () => void): Aggregation {
   const change = (pairs: readonly Pair[], [value, difference]: Pair): readonly Pair[] => {
     const index = pairs.findIndex((pair) => areEqual(pair[0], value))
+    if (index < 0 && difference > 0 && pairs.length >= MAX_COLLECTED) onFull?.()
     if (index < 0)
       return difference > 0 && pairs.length < MAX_COLLECTED ? [...pairs, [value, difference]] : pairs
     const total = (pairs[index]?.[1] ?? 0) + difference
@@ -343,7 +346,13 @@ function tally(type: SqlType): Aggregation {
 
 function histogram(): Aggregation {
   return {
-    ...tally(STRING),
+    ...tally(STRING, () => {
+      throw new KsqlError(
+        `A group has more than ${MAX_COLLECTED} distinct texts. Instead of HISTOGRAM, add the text to GROUP BY, and select COUNT(*).`,
+        undefined,
+        { code: 'advised' },
+      )
+    }),
     result: (pairs: readonly Pair[]) => new Map(pairs.filter(([text]) => text !== null)),
   }
 }

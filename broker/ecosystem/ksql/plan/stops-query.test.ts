@@ -96,6 +96,12 @@ it.each([
   expect(stopsQuery(failure, LENIENT_RULES)).toBe(false)
 })
 
+it.each(['COLLECT_LIST', 'HISTOGRAM'])('stops %s instead of leaving out values', async (name) => {
+  const query = `SELECT k, ${name}(v) AS n FROM s GROUP BY k`
+  const values = Array.from({ length: 1_001 }, (_, index) => `'${index}'`)
+  expect(await runOnStream('STRING', query, values)).toMatch(/offset 1000 of s-0.*more than 1000/s)
+})
+
 describe('a record that a total cannot use', () => {
   const DAY_MS = 86_400_000
   async function run({ settings = '', window = '', times = [] as (number | null)[], type = 'BIGINT' }) {
