@@ -199,6 +199,13 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
     const { status, stderr } = await applyFile(config)
     expect(status).not.toBe(0)
     expect(stderr).toMatch(/ofer does not exist.*auto\.create=true/s)
+    const settings = Object.entries(config).map(([name, value]) => `'${name}' = '${value}'`)
+    const created = await fixture.run([
+      'ksql',
+      `CREATE SINK CONNECTOR \`lost\` WITH (${settings.join()});`,
+      '--yes',
+    ])
+    expect(created.stderr).toContain('ofer does not exist')
     const folder = path.join(fixture.dataDirectory, 'connect/files')
     fs.mkdirSync(folder, { recursive: true })
     fs.writeFileSync(path.join(folder, 'db.properties'), `password=${config['connection.password']}`)

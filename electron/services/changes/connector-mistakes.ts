@@ -1,7 +1,7 @@
 /** Asks Loupe's worker whether the database proves that a mask or an exclusion hides nothing, or that a new sink has no table of its own. */
 import { z } from 'zod'
 import { AssertionError } from '#broker/base/assert'
-import { hasHidingSetting } from '#broker/base/hiding-settings'
+import { hasHidingSetting, needsDatabaseCheck } from '#broker/base/hiding-settings'
 import type { ClusterChange } from '#contract/changes'
 import { ServerFinding } from '#contract/connect'
 import { listChangedSettings } from '#contract/logic/connect/connector-secrets'
@@ -22,7 +22,7 @@ export async function findConnectorMistake(
   context: ChangeContext,
 ): Promise<string | null> {
   const { config } = change
-  if (!hasHidingSetting(config) && !config['connector.class']?.includes('JdbcSink')) return null
+  if (!needsDatabaseCheck(config)) return null
   // An assistant can ask for a preview of a config that no user has reviewed. The mistake is then found when the change is applied.
   if (context.isPreview && Object.values(config).some((value) => WORKER_SECRET.test(value))) return null
   try {

@@ -1,6 +1,6 @@
 /** The statements about connectors, which the server passes on to Kafka Connect. */
 import { z } from 'zod'
-import { hasHidingSetting } from '../../../base/hiding-settings.ts'
+import { needsDatabaseCheck } from '../../../base/hiding-settings.ts'
 import type { ServiceRequest } from '../../../http/service-client.ts'
 import { nullIfNotFound, ServiceError } from '../../../http/service-error.ts'
 import type { Literal, Property, StatementOf } from '../language/ast.ts'
@@ -68,9 +68,9 @@ export async function createConnector(
   }
 }
 
-/** Returns the masks and exclusions that the database proves to hide nothing. */
+/** Returns the mistakes that the database proves, such as a mask that hides nothing. */
 async function listMistakes(server: KsqlServer, config: Record<string, string>): Promise<string[]> {
-  if (!hasHidingSetting(config)) return []
+  if (!needsDatabaseCheck(config)) return []
   const reply = await call(server, { method: 'POST', path: 'loupe/inspect', body: { config } }).catch(
     (error: unknown) => {
       const cause = error instanceof KsqlError ? error.cause : null
