@@ -110,6 +110,8 @@ export const FileSource = z.object({
   decimalMark: z.enum(['.', ',']).optional(),
   /** What is first in a date such as `01/02/2024`, if no other date of its column shows that. */
   dateOrder: z.enum(['day', 'month']).optional(),
+  /** What happens to the apostrophe in a CSV cell such as `'=1`, which can be data or a protection against formulas. */
+  apostrophes: z.enum(['remove', 'keep']).optional(),
   /** `\t` stands for a tab. */
   separator: z.string().min(1).optional(),
   sheet: z.string().max(255).optional(),

@@ -86,6 +86,17 @@ describe('files', () => {
     expect(await valuesOf('broken')).toEqual(['{"n":1}', '{"n":3}'])
   })
 
+  it('stops at a late apostrophe, and continues with a choice', async () => {
+    const rows = `${'a'.repeat(200)},b\n`.repeat(16_000)
+    const source = { ...writeFile('late.csv', `id,text\n${rows}z,'=1\n`), hasHeader: true }
+    const id = await fixture.start({ source, target: toLaptop('late') })
+    const { choices } = await fixture.waitForEnd(id)
+    await fixture.services.copy.adjust({ id, choice: choices?.[1] }, CALL_CONTEXT)
+    await fixture.services.copy.control({ id, action: 'resume' }, CALL_CONTEXT)
+    await fixture.waitForEnd(id)
+    expect((await valuesOf('late')).slice(16_000)).toEqual([`{"id":"z","text":"'=1"}`])
+  })
+
   it('stops at a record that the broker refuses, and tells it from others in its line', async () => {
     const configs = { 'segment.bytes': '1048576', 'max.message.bytes': '3000000' }
     await createTopic(laptop, 'segment', { configs })

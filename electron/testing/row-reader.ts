@@ -12,15 +12,16 @@ export function createRowReader(folder: string) {
     {
       rowCount = 0,
       layoutVersion,
+      refusesLosses = false,
       ...options
-    }: Partial<FileSource> & { rowCount?: number; layoutVersion?: number } = {},
+    }: Partial<FileSource> & { rowCount?: number; layoutVersion?: number; refusesLosses?: boolean } = {},
   ) => {
     const filePath = path.join(folder, name)
     fs.writeFileSync(filePath, content)
     const { signal } = new AbortController()
     const reader = await openFileReader(
       { type: 'file', path: filePath, ...options },
-      { rowCount, layoutVersion, temporaryPath: `${filePath}.rows`, signal },
+      { rowCount, layoutVersion, refusesLosses, temporaryPath: `${filePath}.rows`, signal },
     )
     const rows = []
     for await (const chunk of reader.chunks())

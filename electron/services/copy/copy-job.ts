@@ -7,7 +7,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { MAX_OUTAGE_MS } from '#broker/http/wait-out-outage'
 import { systemRandom } from '#broker/node/system/system-random'
 import { listMessages } from '#contract/caveat'
-import { type Copy, type CopyProgress, CopyRemedy, type CopyState } from '#contract/copy'
+import { type Copy, type CopyProgress, CopyRemedy, type CopyState, FileSource } from '#contract/copy'
 import { AppError, type Choice, listChoices } from '#contract/errors'
 import { applyWriteChoice } from '#contract/logic/copies/apply-choice'
 import { plural } from '#contract/logic/text/format-number'
@@ -103,7 +103,10 @@ export class CopyJob {
     const chosen = this.#choices.find(
       ({ option, value }) => option === choice?.option && value === choice.value,
     )
-    const change = chosen && applyWriteChoice(spec, chosen)
+    const change =
+      chosen?.option === 'apostrophes'
+        ? { source: FileSource.parse({ ...spec.source, apostrophes: chosen.value }) }
+        : chosen && applyWriteChoice(spec, chosen)
     this.#save({
       spec: { ...spec, ...change, speed: speed ?? spec.speed, maxSkipped: maxSkipped ?? spec.maxSkipped },
     })

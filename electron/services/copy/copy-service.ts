@@ -316,7 +316,11 @@ export class CopyService {
       speed,
       maxSkipped,
       allow: [...new Set([...(spec.allow ?? []), ...allow])],
-      source: { ...spec.source, ...connectionOf(source) },
+      source: {
+        ...(source.type === 'file' && source.apostrophes && { apostrophes: source.apostrophes }),
+        ...spec.source,
+        ...connectionOf(source),
+      },
       target: { ...spec.target, ...connectionOf(target), ...choices, ignoreRules },
     })
     return copy.stored

@@ -220,7 +220,7 @@ export async function planCopy(request: PlanCall, context: PlanContext) {
     ...(topicPlan?.decisions ?? { partitioning: 'same', hasTransactions: false, newTopic: null }),
     partitions: toPositions(source.ranges),
     sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
-    layoutVersion: 5,
+    layoutVersion: 6,
     rulePlan,
     fileLayout: plan.file ?? undefined,
     newSubjects: subjects.schemas,

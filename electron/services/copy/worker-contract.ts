@@ -42,7 +42,8 @@ export const Decisions = z.object({
    * A copy must continue with the rows that it has counted. In version 1, each table has a header, and neither the
    * exports of other tools nor columns in plain text are detected. Before version 3, the arrays in the lines of
    * NDJSON are split into their objects. Before version 4, `{"Records": […]}` is one row. Before version 5,
-   * a row of units is data, and numbers with thousands separators are text.
+   * a row of units is data, and numbers with thousands separators are text. Before version 6, the apostrophe
+   * before a formula is removed from each cell, and stays in the name of a column.
    */
   layoutVersion: z.number().int().default(1),
   /** Only for display. */

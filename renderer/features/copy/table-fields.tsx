@@ -128,6 +128,17 @@ export function TableFields({ file, layout, onChange }: FieldsProps) {
           onChange={(dateOrder) => onChange({ file: { ...file, dateOrder } })}
         />
       )}
+      {file.apostrophes !== undefined && (
+        <SelectField
+          label="Apostrophe in '=1"
+          value={file.apostrophes}
+          options={[
+            { value: 'remove', label: 'Remove it' },
+            { value: 'keep', label: 'Keep it as data' },
+          ]}
+          onChange={(apostrophes) => change({ apostrophes })}
+        />
+      )}
     </>
   )
 }

@@ -61,7 +61,7 @@ export function createLineConverter(
   }
   return (record) => {
     const texts = toTextRecord(record, payloads, masker)
-    const original = masker === null ? describeOriginal(record, texts) : null
+    const original = masker === null ? describeOriginal(record, texts) : describeMaskedOriginal(texts, target)
     const originalText = original === null ? undefined : JSON.stringify(original)
     if (target.format === 'csv')
       return recordAsCsv({ ...texts, original: originalText ?? '' }, target.csvForm)
@@ -70,6 +70,13 @@ export function createLineConverter(
       original: originalText,
     })
   }
+}
+
+/** Keeps an import from removing the apostrophe of a text in raw CSV. The bytes are those of the masked text. */
+function describeMaskedOriginal(texts: TextRecord, target: Pick<FileTarget, 'format' | 'csvForm'>) {
+  if (target.format !== 'csv') return null
+  const sourceOf = (part: PayloadPart) => ({ bytes: Buffer.from(texts[part].text), schemaId: undefined })
+  return findOriginal(texts, { key: sourceOf('key'), value: sourceOf('value'), headers: [] }, target)
 }
 
 /** @throws The same errors as `PayloadReader.open`. */

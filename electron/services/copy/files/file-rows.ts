@@ -44,6 +44,8 @@ export interface FileRows {
   fraction(): number
   /** Can grow while the file is read. */
   readonly notes: readonly string[]
+  /** Says which values of the file the rows cannot hold. It is complete with the first chunk. */
+  readonly losses?: readonly string[]
 }
 
 const STRINGS_AND_SPACES = jsonStringsOr(/\s+/)

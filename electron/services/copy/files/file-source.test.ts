@@ -202,7 +202,10 @@ it('writes valid JSON for the fractions, NaNs and variants of a Parquet file', a
   ])
 })
 
-it('says that a wide decimal of a Parquet file is rounded', async () => {
+it('refuses a wide decimal of a Parquet file, or says that it is rounded', async () => {
+  await expect(read('wide.parquet', createPyarrowParquet(), { refusesLosses: true })).rejects.toMatchObject({
+    choices: [{ value: 'unreadable' }],
+  })
   const { notes } = await read('wide.parquet', createPyarrowParquet())
   expect(notes).toContain('The decimal column d can have more than 38 digits')
 })

@@ -148,6 +148,7 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
           }),
         )
         const losses = [
+          ...(rawRows.losses ?? []),
           ...(tool === undefined ? [] : describeLostBytes(records)),
           ...describeSqlLosses(chunk, columns),
         ]

@@ -59,6 +59,7 @@ export async function openRows(
     isStartedEarlier,
     separator: source.separator?.replaceAll('\\t', '\t'),
     hasHeader: layoutVersion === 1 || source.hasHeader,
+    ...((layoutVersion ?? 6) < 6 && { apostrophes: 'remove' as const, keepsNames: true }),
   }
   const plainFormat =
     known ??

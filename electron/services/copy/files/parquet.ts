@@ -70,7 +70,7 @@ async function measureLongestLine(file: string): Promise<number> {
 export function readParquet(filePath: string): FileRows {
   let readCount = 0
   let totalCount = 1
-  const notes: string[] = []
+  const losses: string[] = []
   async function* readRows(connection: DuckDBConnection): AsyncGenerator<FileRow[]> {
     const table = `read_parquet(${quotePath(filePath)}, hive_partitioning=false)`
     const query = async (sql: string) => (await connection.runAndReadAll(sql)).getRows()
@@ -80,7 +80,7 @@ export function readParquet(filePath: string): FileRows {
       describeColumn(String(name), String(type), types[index]),
     )
     const warnings = await query(warnOfRoundedColumnsSql(quotePath(filePath)))
-    notes.splice(0, notes.length, ...warnings.map(String))
+    losses.splice(0, losses.length, ...warnings.map(String))
     // The driver drops a byte order mark at the start of a text, so each text gets a first character.
     const sql = `SELECT ${columns.map((column) => `'.' || ${column.sql}`).join(', ')} FROM ${table}`
     readCount = 0
@@ -98,7 +98,8 @@ export function readParquet(filePath: string): FileRows {
       throw new AppError('invalid-input', `It is damaged after row ${readCount}.`)
   }
   return {
-    notes,
+    notes: [],
+    losses,
     fraction: () => readCount / totalCount,
     async *chunks() {
       const { connection, close } = await requireDuckDb()

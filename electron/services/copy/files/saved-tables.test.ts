@@ -300,3 +300,36 @@ function createWorkbook(sheets: readonly (readonly (string | number)[])[][]): Bu
     zipSync(Object.fromEntries(parts.map(([name, text = '']) => [`xl/${name}`, strToU8(text)]))),
   )
 }
+
+describe('an apostrophe before a formula', () => {
+  const texts = fc
+    .string({ unit: fc.constantFrom("'", "'", '=', '+', '-', '@', 'a'), maxLength: 4 })
+    .map((start) => `${start}x`)
+
+  it.each(listSeeds(1))('gives the written texts, or asks what it means, seed %i', (seed) =>
+    fc.assert(
+      fc.asyncProperty(
+        texts,
+        fc.array(texts, { minLength: 1, maxLength: 3 }),
+        fc.boolean(),
+        async (name, cells, isRaw) => {
+          const escapeFormulae = !isRaw && /^'*[=+\-@]/
+          const rows = [['id', name], ...cells.map((cell) => ['a', cell])]
+          const csv = Papa.unparse(rows, { escapeFormulae })
+          const choices = await choicesOf('a.csv', csv, { hasHeader: true })
+          expect(choices).toEqual(/,"?'+[=+\-@]/.test(csv) ? ['apostrophes remove', 'apostrophes keep'] : [])
+          const apostrophes = choices.length === 0 ? undefined : isRaw ? 'keep' : 'remove'
+          const { values } = await read('a.csv', csv, { hasHeader: true, apostrophes })
+          expect(values).toEqual(cells.map((cell) => JSON.stringify({ id: 'a', [name]: cell })))
+        },
+      ),
+      { seed, numRuns: 15 },
+    ),
+  )
+
+  it('is read as before by a copy that an earlier release has started', async () => {
+    expect((await read('a.csv', "id,'@n\na,'=1\n", { layoutVersion: 5 })).values).toEqual([
+      `{"id":"a","'@n":"=1"}`,
+    ])
+  })
+})

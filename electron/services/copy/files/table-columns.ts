@@ -28,6 +28,10 @@ const SECOND_ROW_CHOICES = [
   { label: 'Take the names from it', option: 'secondRow', value: 'names' },
   { label: 'Import it as data', option: 'secondRow', value: 'data' },
 ]
+const APOSTROPHE_CHOICES = [
+  { label: 'Remove such apostrophes', option: 'apostrophes', value: 'remove' },
+  { label: 'Keep them as data', option: 'apostrophes', value: 'keep' },
+]
 
 export interface SheetRow extends TableRow {
   /** Only in a workbook: the indexes of the cells that are text, even if they look like numbers. */
@@ -38,6 +42,8 @@ export interface SheetRow extends TableRow {
 export interface TableChoices extends Omit<FileSource, 'type' | 'path'> {
   /** True for a copy from before layout version 5, which continues as it has begun. */
   readonly isStartedEarlier?: boolean
+  /** True for a copy from before layout version 6, which has kept the apostrophes in the names of the columns. */
+  readonly keepsNames?: boolean
 }
 
 interface TableOptions extends Omit<TableChoices, 'separator'> {
@@ -56,6 +62,7 @@ export class TableColumns {
   /** False if the user has declared the first column as text, in which Total can be a name. */
   readonly #detectsSums: boolean
   readonly #isAmbiguous: (text: string) => boolean
+  readonly #apostrophes: FileSource['apostrophes']
   readonly #sums = new ColumnSums()
   readonly #checkSecondTable: ((row: TableRow) => void) | undefined
   /** The file can be read several times, but each row is checked once. */
@@ -77,10 +84,14 @@ export class TableColumns {
           sample[0]?.cells.length ?? 0,
           sample.reduce((most, row) => Math.max(most, filledWidth(row)), 0),
         )
-    const names = Array.from(
-      { length: width },
-      (_, index) => header?.cells[index]?.trim() || `column${index + 1}`,
-    )
+    // A workbook needs no apostrophes. In an export, `original` has the bytes of each text that begins with one.
+    const isExport = header?.cells.join().endsWith(',keyEncoding,valueEncoding,original') === true
+    this.#apostrophes =
+      separator === null ? 'keep' : (options.apostrophes ?? (isExport ? 'remove' : undefined))
+    const names = Array.from({ length: width }, (_, index) => {
+      const name = header?.cells[index]?.trim() || `column${index + 1}`
+      return options.keepsNames ? name : this.#restore(name, header?.line ?? 0)
+    })
     // The cells of an export are payloads, which keep their text.
     const mayRefuse = !isStartedEarlier && detectColumns(names).value === null
     const labelProblem = mayRefuse && header && secondRow === undefined ? describeLabelRow(rows) : null
@@ -183,12 +194,20 @@ export class TableColumns {
       if (date) return [name, { text: date, isUntyped: true, isDate: true }]
       if ((type || toDate) && text !== '')
         this.#noteOnce(name, `has text in line ${line}, unlike the first rows. Such cells stay text.`)
-      return [
-        name,
-        { text: row.textIndexes ? text : restoreCsvText(text), isUntyped: !this.#isAmbiguous(text) },
-      ]
+      return [name, { text: this.#restore(text, line), isUntyped: !this.#isAmbiguous(text) }]
     })
     return { line, text: null, cells: new Map(entries) }
+  }
+
+  /** A file does not say whether its writer has protected the cells from being run as formulas. */
+  #restore(cell: string, line: number): string {
+    const text = restoreCsvText(cell)
+    if (text === cell || this.#apostrophes === 'keep') return cell
+    if (this.#apostrophes === 'remove') return text
+    throw refusal(
+      `A cell in line ${line} begins with an apostrophe that can be data, or can keep a spreadsheet from running the cell as a formula.`,
+      APOSTROPHE_CHOICES,
+    )
   }
 
   #findProblem(row: SheetRow, lacksLineEnd: boolean): string | null {
