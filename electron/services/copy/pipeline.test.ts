@@ -46,6 +46,12 @@ describe('a rule', () => {
     expect(await transform(null, [rule('mask', 'b'), rule('hash', 'value')])).toBeNull()
   })
 
+  it('hides a boolean that it hashes', async () => {
+    expect(await transform('{"isIll":true,"b":true}', [rule('hash', 'isIll')])).toBe(
+      '{"isIll":false,"b":true}',
+    )
+  })
+
   it('finds repeated fields, any letter case, and items of arrays', async () => {
     expect(
       await transform('{"a":1,"A":2,"l":[[{"a":3}],4]}', [rule('mask', 'a'), rule('remove', 'l.a')]),

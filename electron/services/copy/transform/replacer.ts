@@ -37,7 +37,8 @@ export function createReplacer(
         json: (node) =>
           mapScalars(node, (scalar) => {
             if (scalar.kind === 'string') return JSON.stringify(hasher.hashText(scalar.value))
-            return scalar.kind === 'number' ? hasher.hashNumber(scalar.text) : String(scalar.value)
+            // Any hash of a boolean would reveal it.
+            return scalar.kind === 'number' ? hasher.hashNumber(scalar.text) : 'false'
           }),
         text: (text) => hasher.hashText(text),
         bytes: (bytes) => Buffer.alloc(bytes.length, hasher.hashBytes(bytes)),
