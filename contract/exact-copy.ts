@@ -40,6 +40,8 @@ export const ExactCopySpec = z.object({
     .object({ fromMs: TimestampMs.min(0), toMs: TimestampMs.min(0).nullable() })
     .nullable()
     .default(null),
+  /** Ends the period at its first later record, without searching the rest of the log for late records. */
+  skipsLate: z.boolean().default(false),
   beforeCount: Count.max(MAX_RANGE_COUNT).default(DEFAULT_RANGE.beforeCount),
   /** Counts the record at the position. */
   afterCount: Count.min(1).max(MAX_RANGE_COUNT).default(DEFAULT_RANGE.afterCount),
@@ -77,7 +79,7 @@ const PlannedTopic = z.object({
   ),
 })
 
-/** The ranges of a copy. They stay as they are, also if the group moves on. */
+/** The ranges of a copy. They do not follow the group. Only the range of a period can grow, to include late records. */
 export const ExactCopyPlan = z.object({
   id: z.string(),
   /** The record of the spec, or the one at which the group is furthest behind. */

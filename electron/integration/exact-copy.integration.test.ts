@@ -405,8 +405,48 @@ it('finds a period in records that are older than their transaction markers', as
   // A marker follows every three records.
   expect(plan.topics[0]?.partitions).toMatchObject([{ startOffset: 9, endOffset: 18 }])
   expect(summary.recordCount).toBe(7)
-  expect(summary.notes).toContainEqual(expect.stringContaining('out of order'))
 })
+
+it.each(listSeeds(1))(
+  'copies all records of a period if timestamps are out of order, with seed %i',
+  async (seed) => {
+    const random = new SeededRandom(seed)
+    const topic = `unordered-${seed}`
+    await source.createTopic(topic, { partitions: 2, configs: { 'retention.ms': -1 } })
+    const transactional = kafka.transactionalProducer({ transactionalId: topic, lingerMs: 0 })
+    await transactional.init()
+    const period = { fromMs: FIRST_TIME_MS + 15, toMs: FIRST_TIME_MS + 25 }
+    const offsets: number[][] = [[], []]
+    for (const [partition, producer] of [kafka.producer({ lingerMs: 0 }), transactional].entries())
+      for (let first = 0; first < 60; first += 6) {
+        if (producer === transactional) await transactional.begin()
+        const sends = Array.from({ length: 6 }, async (_, step) => {
+          const index = first + step
+          // The last record is late, and lies beyond the bytes that the plan searches.
+          const time = index === 59 ? 20 : index > 5 && random.below(5) === 0 ? random.below(60) : index
+          const [timestampMs, value] = [FIRST_TIME_MS + time, Buffer.alloc(index < 30 ? 1 : 150_000)]
+          const { offset } = await producer.send({ topic, partition, key: null, value, timestampMs })
+          if (timestampMs >= period.fromMs && timestampMs < period.toMs)
+            offsets[partition]?.push(Number(offset))
+        })
+        await Promise.all(sends)
+        if (producer === transactional) await transactional.commit()
+      }
+    await kafka.admin.alterGroupOffsets(topic, [{ topic, partition: 1, offset: 0 }])
+    const { plan, summary } = await copy(
+      { groupId: topic, period, rewindsGroup: true },
+      { file: 'late.loupe' },
+    )
+    expect(plan.caveats).toContainEqual(expect.objectContaining({ effect: 'advice' }))
+    const { topics, group } = (await openCopyFile(summary.path)).manifest
+    for (const [partition, wanted] of offsets.entries()) {
+      expect(topics[0]?.partitions[partition]?.endOffset).toBeGreaterThan(Math.max(...wanted))
+      expect(group?.offsets[partition]?.offset).toBeLessThanOrEqual(Math.min(...wanted))
+    }
+    const skipped = await copy({ topics: [topic], period, skipsLate: true }, { file: 'late.loupe' })
+    expect(skipped.summary.notes).toEqual([expect.stringContaining('can lack records')])
+  },
+)
 
 it('needs only the rights of a consumer, and says what they do not show', async () => {
   const secured = await startCluster({
@@ -465,6 +505,7 @@ it('needs only the rights of a consumer, and says what they do not show', async 
       notes: [
         expect.stringContaining('may not read the configs of orders'),
         ...[1, 2].map(() => expect.stringContaining('read the subject orders-')),
+        expect.stringContaining('can lack topics that billing reads'),
       ],
     })
     expect(JSON.stringify((await openCopyFile(summary.path)).manifest)).not.toMatch(/reader|127\.0\.0\.1/)

@@ -51,6 +51,7 @@ export const EXACT_FLAGS = {
     'with --exact: copy the period that starts at this time, such as 14:30, 2h or 2026-03-01T09:15Z',
   ),
   until: textFlag('TIME', 'the end of that period (default: now)'),
+  'skip-late': switchFlag('do not search the rest of the log for late records of that period'),
   before: integerFlag(
     `the number of offsets before the position, per partition (default: ${DEFAULT_RANGE.beforeCount})`,
     {
@@ -238,6 +239,7 @@ function readSpec({ flags }: ExactCall) {
             fromMs: toMs(flags.since),
             toMs: flags.until === undefined ? null : toMs(flags.until, flags.since),
           },
+    skipsLate: flags['skip-late'],
     beforeCount: flags.before ?? DEFAULT_RANGE.beforeCount,
     afterCount: flags.after ?? DEFAULT_RANGE.afterCount,
     topics: [...flags.topic],

@@ -82,6 +82,11 @@ export function RangeSection({ draft, onChange, plan, isGroupFixed }: RangeSecti
             value={draft.until}
             onChange={(until) => onChange({ until })}
           />
+          <Checkbox
+            label="Skip late records"
+            isChecked={draft.skipsLate}
+            onChange={(skipsLate) => onChange({ skipsLate })}
+          />
         </div>
       ) : (
         <div className="row reproduce-fields">

@@ -19,6 +19,7 @@ export interface ReproduceDraft {
   readonly afterCount: number | null
   readonly since: string
   readonly until: string
+  readonly skipsLate: boolean
   readonly topics: readonly string[]
   readonly partialTopics: readonly string[]
   readonly wholeTopics: readonly string[]
@@ -46,6 +47,7 @@ export function createDraft({ groupId, record, topics = [] }: ReproduceRequest):
     range: 'position',
     since: '15m',
     until: '',
+    skipsLate: false,
     topics,
     partialTopics: [],
     wholeTopics: [],
@@ -83,6 +85,7 @@ export function toSpec(draft: ReproduceDraft, time: TimeContext): ExactCopySpec 
     groupId: draft.groupId || null,
     record: isPeriod ? null : record,
     period: isPeriod ? { fromMs: Number(fromMs), toMs: toMs === undefined ? null : Number(toMs) } : null,
+    skipsLate: isPeriod && draft.skipsLate,
     beforeCount: beforeCount ?? DEFAULT_RANGE.beforeCount,
     afterCount: afterCount || DEFAULT_RANGE.afterCount,
     topics: [...new Set([...(isPeriod && record !== null ? [record.topic] : []), ...draft.topics])],
@@ -101,6 +104,7 @@ export function formatCommand(sourceName: string, spec: ExactCopySpec, draft: Re
   const masksAll = draft.isMasked && draft.exceptFields !== null
   const switches = {
     'internal-topics': spec.hasInternalTopics,
+    'skip-late': spec.skipsLate,
     rewind: spec.rewindsGroup,
     'no-masking': !draft.isMasked,
     'keep-undecodable': draft.isMasked && draft.keepsUndecodable,

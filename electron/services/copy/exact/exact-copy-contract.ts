@@ -36,7 +36,7 @@ export interface RunCall extends Omit<PreviewCall, 'rules'> {
 /** `done` and `total` count offsets. `wait` says what the copy waits for. */
 export interface RunProgress {
   done: number
-  readonly total: number
+  total: number
   wait: string | null
 }
 

@@ -14,6 +14,7 @@ import { servePort } from '../../shared/runtime/serve-port.ts'
 import { exactContract, MAX_PLANS } from './exact-copy-contract.ts'
 import { type Plan, planExactCopy } from './plan-exact-copy.ts'
 import { previewMasking, runExactCopy } from './run-exact-copy.ts'
+import { countOffsets } from './search-period.ts'
 import type { Reading } from './source-log.ts'
 
 const PROGRESS_INTERVAL_MS = 100
@@ -48,7 +49,7 @@ await runWorker(async (_data: null, port) => {
       const ranges = plan.topics.flatMap((topic) => topic.ranges)
       const progress = {
         done: 0,
-        total: ranges.reduce((sum, each) => sum + each.endOffset - each.startOffset, 0),
+        total: countOffsets(ranges),
         wait: null,
       }
       const run = read(call.address, { signal, keepsChunks: false }, (reading) =>

@@ -2,13 +2,14 @@
 
 import { randomUUID } from 'node:crypto'
 import { clampInt64, int64FromJson } from '#broker/base/int64'
-import { GIB, KIB } from '#broker/base/units'
+import { GIB, KIB, MIB } from '#broker/base/units'
 import { throwFirstError } from '#broker/client/failures'
 import { MAX_COPY_BYTES } from '#broker/node/loupe-file/copy-manifest'
-import { approximate } from '#contract/caveat'
+import { advice, approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { CopyPlace, ExactCopyPlan, ExactCopySpec } from '#contract/exact-copy'
 import { formatPlace } from '#contract/logic/copies/describe-copy'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { STREAMS_TOPIC } from '../../shared/owners/owners.ts'
 import { openRegistry } from '../../shared/payloads/open-registry.ts'
 import { inParallel } from '../../shared/runtime/in-parallel.ts'
@@ -23,6 +24,7 @@ import {
   readTopics,
   type SourcePartition,
 } from './read-source.ts'
+import { countOffsets, type SearchedRange, searchPeriod } from './search-period.ts'
 import { MAX_PARALLEL_PARTITIONS, type Reading } from './source-log.ts'
 
 /** A compacted topic that the group reads beside others is copied whole up to this many offsets. */
@@ -32,14 +34,16 @@ const SAMPLED_PARTITIONS = 3
 const MAX_EMPTY_SAMPLES = 4
 /** Markers and emptied batches can come before the next record. */
 const MAX_FETCHES_FOR_RECORD = 5
+/** The plan searches this much for the late records of a period. The copy searches the rest. */
+const PLAN_SEARCH_BYTES = 2 * MIB
 
-export interface PlannedRange extends SourcePartition, OffsetRange {
-  readonly position: number | null
-}
+export interface PlannedRange extends SourcePartition, SearchedRange {}
 
 export interface Plan {
   readonly view: ExactCopyPlan
-  readonly group: CopiedGroup | null
+  readonly period: ExactCopySpec['period']
+  /** Returns the group with its offsets in a copy of these ranges. */
+  readonly placeGroup: (topics: Plan['topics'], notes: Set<string>) => CopiedGroup | null
   readonly topics: readonly (ReadTopic & { readonly ranges: readonly PlannedRange[] })[]
   readonly schemas: CopiedSchemas
   readonly pseudonyms: Pseudonyms
@@ -65,8 +69,14 @@ export async function planExactCopy({ spec, address }: PlanCall, reading: Readin
         ...notes,
       ].join(' '),
     )
-  if (source !== null && address.linkId !== undefined && source.group.offsets.length === 0)
-    notes.add(`${spec.groupId} has no committed offset that this login can see.`)
+  // Loupe is the super user of a local cluster.
+  const mayBeHidden = source !== null && address.linkId !== undefined
+  const hidden = (mayBeHidden ? await reading.client.rights.findHidden(['topics'], signal) : []).map(
+    (caveat) => ({
+      ...caveat,
+      message: `The copy can lack topics that ${spec.groupId} reads. ${caveat.message}`,
+    }),
+  )
   if (address.glue !== undefined)
     notes.add('The schemas in AWS Glue are not copied. The application reads them from Glue.')
   const committed = new Map(
@@ -88,13 +98,21 @@ export async function planExactCopy({ spec, address }: PlanCall, reading: Readin
           startOffset: each.logStartOffset,
           endOffset: each.highWatermark,
           position: null,
+          unsearched: [],
         }),
       }),
     ),
   }))
-  const group =
+  const place: Plan['placeGroup'] = (placed, groupNotes) =>
     source &&
-    placeGroup(source.group, { spec, readNames, ranges: planned.flatMap((each) => each.ranges), notes })
+    placeGroup(source.group, {
+      spec,
+      readNames,
+      ranges: placed.flatMap((each) => each.ranges),
+      notes: groupNotes,
+    })
+  const groupNotes = new Set<string>()
+  const group = place(planned, groupNotes)
   const changelogs = planned.filter(
     ({ name }) => internalTopics.includes(name) && name.endsWith('-changelog'),
   )
@@ -128,6 +146,8 @@ export async function planExactCopy({ spec, address }: PlanCall, reading: Readin
     signal,
   )
   const sizeBytes = sum(views.map((each) => each.sizeBytes))
+  const unsearchedCount = countOffsets([...ranges.values()].flatMap(({ unsearched }) => unsearched))
+  const searchText = `Loupe also reads ${formatInteger(unsearchedCount)} offsets outside these ranges, and extends a range if it finds a late record of the period. You can skip this search.`
   const view = {
     id: randomUUID(),
     focus,
@@ -137,14 +157,21 @@ export async function planExactCopy({ spec, address }: PlanCall, reading: Readin
     sizeBytes,
     schemaCount: registry.schemas.length,
     caveats: [
-      ...(sizeBytes > MAX_COPY_BYTES
-        ? [`The range seems too large: a copy contains at most ${MAX_COPY_BYTES / GIB} GiB.`]
-        : []),
-      ...notes,
-      ...missing,
-    ].map((note) => approximate('differs', note)),
+      ...hidden,
+      ...[
+        ...(sizeBytes > MAX_COPY_BYTES
+          ? [`The range seems too large: a copy contains at most ${MAX_COPY_BYTES / GIB} GiB.`]
+          : []),
+        ...notes,
+        ...groupNotes,
+        ...missing,
+      ].map((note) => approximate('differs', note)),
+      ...(unsearchedCount > 0 ? [advice(searchText)] : []),
+    ],
   }
-  return { view, group, topics: planned, schemas, pseudonyms: new Pseudonyms(), notes }
+  for (const { message } of hidden) notes.add(message)
+  const { period } = spec
+  return { view, period, placeGroup: place, topics: planned, schemas, pseudonyms: new Pseudonyms(), notes }
 }
 
 async function listInternalTopics({ client, signal }: Reading, groupId: string): Promise<string[]> {
@@ -213,26 +240,8 @@ async function findRanges(
   { spec, focus, committed, partitions, topics, readNames }: RangeQuestion,
 ) {
   const { period, record } = spec
-  const ranges = new Map<SourcePartition, OffsetRange & Pick<PlannedRange, 'position'>>()
-  if (period !== null) {
-    if (period.toMs !== null && period.toMs <= period.fromMs)
-      throw new AppError('invalid-input', 'The period ends before it starts.')
-    const starts = await findOffsets(reading, partitions, period.fromMs)
-    const ends = await findOffsets(reading, partitions, period.toMs)
-    for (const [index, each] of partitions.entries()) {
-      const startOffset = starts[index] ?? 0
-      ranges.set(each, {
-        startOffset,
-        endOffset: Math.max(startOffset, ends[index] ?? 0),
-        position: startOffset,
-      })
-    }
-    if ([...ranges].some(([{ highWatermark }, { endOffset }]) => endOffset < highWatermark))
-      reading.notes.add(
-        'Each partition ends before its first record after the period. A later record with an earlier timestamp is not copied.',
-      )
-    return ranges
-  }
+  if (period !== null) return findPeriod(reading, partitions, { ...spec, period })
+  const ranges = new Map<SourcePartition, Omit<SearchedRange, 'log'>>()
   const focused = topics.find(({ name }) => name === focus?.topic)?.partitions[focus?.partition ?? 0]
   if (
     record !== null &&
@@ -248,13 +257,14 @@ async function findRanges(
   const offsets = await findOffsets(reading, others, timeMs)
   for (const each of partitions) {
     const { logStartOffset, highWatermark, log } = each
-    const wanted = ownPosition(each) ?? offsets[others.indexOf(each)] ?? highWatermark
+    const wanted = ownPosition(each) ?? offsets[others.indexOf(each)]?.offset ?? highWatermark
     const position = Math.min(Math.max(wanted, logStartOffset), highWatermark)
     const startOffset = Math.max(logStartOffset, position - spec.beforeCount)
     ranges.set(each, {
       startOffset,
       endOffset: Math.min(highWatermark, position + spec.afterCount),
       position,
+      unsearched: [],
     })
     if (
       record === null &&
@@ -269,6 +279,40 @@ async function findRanges(
   return ranges
 }
 
+async function findPeriod(
+  reading: Reading,
+  partitions: readonly SourcePartition[],
+  { period, skipsLate }: ExactCopySpec & { readonly period: NonNullable<ExactCopySpec['period']> },
+): Promise<Map<SourcePartition, SearchedRange>> {
+  if (period.toMs !== null && period.toMs <= period.fromMs)
+    throw new AppError('invalid-input', 'The period ends before it starts.')
+  const starts = await findOffsets(reading, partitions, period.fromMs)
+  const ends = await findOffsets(reading, partitions, period.toMs)
+  const search = { period, budget: { sizeBytes: PLAN_SEARCH_BYTES } }
+  const entries = await inParallel(
+    [...partitions.entries()],
+    MAX_PARALLEL_PARTITIONS,
+    async ([index, each]) => {
+      const { offset: startOffset = 0, earliestOffset = 0 } = starts[index] ?? {}
+      const endOffset = Math.max(startOffset, ends[index]?.offset ?? 0)
+      const unsearched = [
+        { startOffset: earliestOffset, endOffset: startOffset },
+        { startOffset: endOffset, endOffset: each.highWatermark },
+      ].filter((span) => span.startOffset < span.endOffset)
+      if (skipsLate && unsearched.length > 0)
+        reading.notes.add(
+          'Loupe has not searched for late records, so the copy can lack records of the period.',
+        )
+      const range = { log: each.log, startOffset, endOffset, position: startOffset }
+      return [
+        each,
+        await searchPeriod(reading, { ...range, unsearched: skipsLate ? [] : unsearched }, search),
+      ] as const
+    },
+  )
+  return new Map(entries)
+}
+
 function describeLog(partition: SourcePartition | undefined): string {
   if (partition === undefined) return 'The topic has no such partition.'
   const { logStartOffset, highWatermark } = partition
@@ -277,13 +321,20 @@ function describeLog(partition: SourcePartition | undefined): string {
     : `The partition has the offsets ${logStartOffset} to ${highWatermark - 1}.`
 }
 
-/** Returns the first offset from `timeMs` on in each partition, or its end. */
+/**
+ * Returns the first offset from `timeMs` on in each partition, or its end. If timestamps are out of order, the true
+ * offset can be as low as `earliestOffset`.
+ */
 async function findOffsets(
   reading: Reading,
   partitions: readonly SourcePartition[],
   timeMs: number | null,
-): Promise<number[]> {
-  if (timeMs === null) return partitions.map(({ highWatermark }) => highWatermark)
+): Promise<{ readonly offset: number; readonly earliestOffset: number }[]> {
+  const toEnd = ({ highWatermark }: SourcePartition) => ({
+    offset: highWatermark,
+    earliestOffset: highWatermark,
+  })
+  if (timeMs === null) return partitions.map(toEnd)
   const { client, signal } = reading
   const queries = partitions.map(({ log }) => ({
     topic: log.topic.name,
@@ -293,9 +344,9 @@ async function findOffsets(
   const results = throwFirstError(await client.admin.listOffsets(queries, { signal }))
   return inParallel([...partitions.entries()], MAX_PARALLEL_PARTITIONS, async ([index, each]) => {
     const found = results[index]?.offset ?? -1
-    if (found < 0) return each.highWatermark
+    if (found < 0) return toEnd(each)
     const offset = Math.min(Math.max(found, each.logStartOffset), each.highWatermark)
-    return searchPastMarker(reading, each, { offset, timeMs })
+    return { offset: await searchPastMarker(reading, each, { offset, timeMs }), earliestOffset: offset }
   })
 }
 
@@ -310,9 +361,6 @@ async function searchPastMarker(
 ): Promise<number> {
   const isEarlier = async (at: number) => ((await readTime(reading, partition, at)) ?? timeMs) < timeMs
   if (!(await isEarlier(offset))) return offset
-  reading.notes.add(
-    `Records of ${partition.log.topic.name} are older than their transactions, so Loupe has searched the time itself. Records that are out of order can be missing.`,
-  )
   let [low, high] = [offset + 1, partition.highWatermark]
   while (low < high) {
     const middle = Math.floor((low + high) / 2)
@@ -395,7 +443,7 @@ async function checkState(
     const timeMs = input === undefined ? null : await readTime(reading, input, Number(offset))
     const states = changelogs.flatMap(({ partitions }) => partitions[partition] ?? [])
     for (const [index, found] of (await findOffsets(reading, states, timeMs)).entries())
-      if (found < (states[index]?.highWatermark ?? 0)) newer.add(states[index]?.log.topic.name ?? '')
+      if (found.offset < (states[index]?.highWatermark ?? 0)) newer.add(states[index]?.log.topic.name ?? '')
   })
   const effect = 'The application restores that state, and applies those records a second time.'
   if (newer.size > 0)
@@ -453,7 +501,7 @@ async function estimate(reading: Reading, ranges: readonly PlannedRange[], schem
     return [first, await sample(Math.floor((first.endOffset + endOffset) / 2))]
   })
   const samples = rates.flat()
-  const scale = sum(ranges.map(lengthOf)) / Math.max(1, samples.length)
+  const scale = countOffsets(ranges) / Math.max(1, samples.length)
   return {
     recordCount: Math.round(scale * sum(samples.map(({ records }) => records))),
     sizeBytes: Math.round(scale * sum(samples.map(({ bytes }) => bytes))),

@@ -99,7 +99,8 @@ export async function readTopics(
       notes,
     )
     const isCompacted = configs['cleanup.policy']?.includes('compact') === true
-    const topic: SourceTopic = { name, topicId, isCompacted, cache, pace: null }
+    const usesAppendTime = configs['message.timestamp.type'] === 'LogAppendTime'
+    const topic: SourceTopic = { name, topicId, isCompacted, usesAppendTime, cache, pace: null }
     return {
       ...topic,
       configs,
@@ -129,7 +130,7 @@ function selectConfigs(
   if (error !== null && !error.errorName.endsWith('AUTHORIZATION_FAILED')) throw error
   if (error !== null)
     notes.add(
-      `This login may not read the configs of ${topic}. The copy has the defaults, and is not compacted.`,
+      `This login may not read the configs of ${topic}. The copy has the defaults, and is not compacted. If the topic is a lookup table, copy it whole.`,
     )
   const selected: Record<string, string> = {}
   for (const { name, value, sourceId } of configs) {

@@ -1,6 +1,6 @@
 /** Reads the ranges of a plan: some megabytes for the preview of masking, or all of them into a file. */
 
-import { KafkaError, type RecordView, systemRuntime } from '#broker'
+import { type RecordView, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { KIB, MIB } from '#broker/base/units'
 import { describeOutage, waitOutOutage } from '#broker/http/wait-out-outage'
@@ -19,7 +19,9 @@ import { RangeEdges } from './close-range.ts'
 import { editBatch, listRecords, type RecordChange } from './edit-batch.ts'
 import type { PreviewCall, RunCall, RunProgress } from './exact-copy-contract.ts'
 import type { Plan, PlannedRange } from './plan-exact-copy.ts'
+import type { CopiedGroup } from './read-source.ts'
 import { RecordMasker } from './record-masker.ts'
+import { countOffsets, searchPeriod } from './search-period.ts'
 import { MAX_PARALLEL_PARTITIONS, type Reading, type SourceLog } from './source-log.ts'
 import type { Piece } from './text-masker.ts'
 
@@ -38,7 +40,7 @@ export async function previewMasking(
   reading: Reading,
 ): Promise<MaskingPreview> {
   const masker = new RecordMasker(call.rules, { ...call.choices, pseudonyms: plan.pseudonyms })
-  maskGroup(plan.group, masker)
+  maskGroup(plan.placeGroup(plan.topics, new Set()), masker)
   const mask = createMask(masker, call)
   const { focus } = plan.view
   const isFocus = ({ topic, partition }: SourceLog) =>
@@ -85,7 +87,7 @@ export async function previewMasking(
   return { ...masker.report, caveats, isComplete, sample: sample ?? [] }
 }
 
-function maskGroup(group: Plan['group'], masker: RecordMasker | null): Plan['group'] {
+function maskGroup(group: CopiedGroup | null, masker: RecordMasker | null): CopiedGroup | null {
   if (group === null || masker === null) return group
   const offsets = group.offsets.map((each) => ({
     ...each,
@@ -141,11 +143,12 @@ interface Run {
 
 /** Leaves no file after a failure. `progress` is changed in place. */
 export async function runExactCopy(
-  plan: Plan,
+  planned: Plan,
   call: RunCall,
   { reading: outer, progress }: { readonly reading: Reading; readonly progress: RunProgress },
 ): Promise<CopySummary> {
   const { rules, choices } = call
+  const plan = await completeRanges(planned, outer, progress)
   const failure = new AbortController()
   const reading = { ...outer, signal: AbortSignal.any([outer.signal, failure.signal]) }
   const outlast = <Result>(attempt: () => Promise<Result>) =>
@@ -185,7 +188,7 @@ export async function runExactCopy(
         reading.signal,
       ),
     )
-    const group = maskGroup(plan.group, masker)
+    const group = maskGroup(plan.placeGroup(plan.topics, reading.notes), masker)
     const recordCount = [...logs.values()].reduce((sum, log) => sum + log.recordCount, 0)
     assert(logs.size === plan.topics.flatMap(({ ranges }) => ranges).length, 'each planned range is copied')
     assert(
@@ -219,6 +222,28 @@ export async function runExactCopy(
   }
 }
 
+/** Searches the offsets that the plan has left, and widens the ranges of a period to the records that it finds. */
+async function completeRanges(plan: Plan, reading: Reading, progress: RunProgress): Promise<Plan> {
+  const { period } = plan
+  if (period === null) return plan
+  const ranges = plan.topics.flatMap((topic) => topic.ranges)
+  progress.total += countOffsets(ranges.flatMap(({ unsearched }) => unsearched))
+  const search = {
+    period,
+    budget: { sizeBytes: Number.POSITIVE_INFINITY },
+    onSearched: (offsetCount: number) => void (progress.done += offsetCount),
+  }
+  const widened = await inParallel(ranges, MAX_PARALLEL_PARTITIONS, (range) =>
+    searchPeriod(reading, range, search),
+  )
+  progress.total += countOffsets(widened) - countOffsets(ranges)
+  const topics = plan.topics.map((topic) => ({
+    ...topic,
+    ranges: widened.filter(({ log }) => log.topic.name === topic.name),
+  }))
+  return { ...plan, topics }
+}
+
 async function copyRange(planned: PlannedRange, run: Run) {
   const { reading, writer, progress } = run
   const { log, endOffset } = planned
@@ -227,21 +252,7 @@ async function copyRange(planned: PlannedRange, run: Run) {
   const blocks = []
   let recordCount = 0
   for (let fromOffset = range.startOffset; fromOffset < endOffset;) {
-    const chunk = await log
-      .read(reading, { fromOffset, toOffset: endOffset })
-      .catch(async (error: unknown) => {
-        if (!(error instanceof KafkaError) || error.errorName !== 'OFFSET_OUT_OF_RANGE') throw error
-        const query = { topic: log.topic.name, partition: log.partition, timestampMs: -2 }
-        const [first] = await reading.client.admin.listOffsets([query], {
-          signal: reading.signal,
-        })
-        if (first === undefined || first.offset <= fromOffset) throw error
-        const nextOffset = Math.min(first.offset, endOffset)
-        reading.notes.add(
-          `The source has deleted the offsets ${fromOffset} to ${nextOffset - 1} of ${log.name} meanwhile. The copy lacks them.`,
-        )
-        return { batches: [], nextOffset }
-      })
+    const chunk = await log.readRetained(reading, { fromOffset, toOffset: endOffset })
     assert(chunk.nextOffset > fromOffset, 'each read of a range moves forward', { fromOffset })
     const batches: Buffer[] = []
     for (const batch of chunk.batches.filter(({ header }) => header.baseOffset < endOffset)) {

@@ -1,5 +1,5 @@
 /** Reads the batches of a source as they are stored. It only fetches: it joins no group and commits nothing. */
-import { type FetchedPartition, type KafkaClient, KafkaError, systemRuntime } from '#broker'
+import { type FetchedPartition, KafkaError, systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 import { KIB, MIB } from '#broker/base/units'
 import type { Isolation } from '#broker/client/client-types'
@@ -7,6 +7,7 @@ import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '#broker/wire
 import { type BatchHeader, isCrcValid, readBatchHeader } from '#broker/wire/record-batch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import { AppError } from '#contract/errors'
+import type { ThreadClient } from '../../shared/cluster/client-cache.ts'
 import { Outage } from '../../shared/cluster/outage.ts'
 
 /** Each partition is read on a connection of its own. */
@@ -37,7 +38,7 @@ export interface Chunk {
 
 /** One reading of a source: a plan, a preview or a copy. */
 export interface Reading {
-  readonly client: KafkaClient
+  readonly client: ThreadClient
   readonly signal: AbortSignal
   readonly notes: Set<string>
   /** True to keep what is read for the next reading. */
@@ -49,6 +50,8 @@ export interface SourceTopic {
   readonly name: string
   readonly topicId: string | null
   readonly isCompacted: boolean
+  /** True if the broker sets the timestamps of new records. */
+  readonly usesAppendTime: boolean
   /** Is shared by all topics of a plan. */
   readonly cache: { sizeBytes: number }
   /** From the last fetch. The next one asks only for the rest of its range. */
@@ -105,6 +108,24 @@ export class SourceLog {
       this.#chunks.push(chunk)
     }
     return chunk
+  }
+
+  /** Like `read`, but skips the offsets that the source has deleted since the plan, and notes them. */
+  async readRetained(reading: Reading, range: { fromOffset: number; toOffset: number }): Promise<Chunk> {
+    const { fromOffset, toOffset } = range
+    try {
+      return await this.read(reading, range)
+    } catch (error) {
+      if (!(error instanceof KafkaError) || error.errorName !== 'OFFSET_OUT_OF_RANGE') throw error
+      const query = { topic: this.topic.name, partition: this.partition, timestampMs: -2 }
+      const [first] = await reading.client.admin.listOffsets([query], { signal: reading.signal })
+      if (first === undefined || first.offset <= fromOffset) throw error
+      const nextOffset = Math.min(first.offset, toOffset)
+      reading.notes.add(
+        `The source has deleted the offsets ${fromOffset} to ${nextOffset - 1} of ${this.name} meanwhile. The copy lacks them.`,
+      )
+      return toChunk(fromOffset, [], nextOffset)
+    }
   }
 
   /** Sends one fetch, and repeats it while the connection is down or the leader changes. @throws KafkaError. */
