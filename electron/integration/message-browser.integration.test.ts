@@ -3,6 +3,7 @@ import kafkajs from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { DAY_MS } from '#broker/base/units'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
@@ -148,9 +149,26 @@ describe('transactional records', () => {
   it('make the record count of the topic approximate', async () => {
     await createTopic('plain')
     await produce('plain', ['a', 'b'])
+    // Kafka no longer reports the transactions of records that are two days old.
+    const nowMs = Date.now()
+    for (const [topic, agesMs] of Object.entries({ idle: [2 * DAY_MS], busy: [2 * DAY_MS, 0] })) {
+      await createTopic(topic)
+      const records = agesMs.map((ageMs) => ({
+        key: null,
+        value: null,
+        partition: 0,
+        timestampMs: nowMs - ageMs,
+      }))
+      await client.producer().sendBatch(topic, records)
+    }
     const topics = createTopicsService(connections, systemRuntime.clock)
-    const stats = await topics.stats({ connectionId, names: ['payments', 'plain'] }, context())
-    expect(stats.map(({ records }) => records.kind)).toEqual(['atMost', 'exact'])
+    for (const _ of ['first', 'remembered']) {
+      const stats = await topics.stats(
+        { connectionId, names: ['payments', 'plain', 'idle', 'busy'] },
+        context(),
+      )
+      expect(stats.map(({ records }) => records.kind)).toEqual(['atMost', 'exact', 'atMost', 'atMost'])
+    }
   })
 
   it('are shown in a live tail only after the commit', async () => {

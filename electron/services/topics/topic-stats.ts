@@ -4,6 +4,8 @@ import type { ConfigDescription, KafkaClient, TopicMetadata } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson, maxInt64 } from '#broker/base/int64'
+import { partitionKey } from '#broker/base/partition-key'
+import { DAY_MS } from '#broker/base/units'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, MAX_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { exactFigure, unknownFigure, withDoubt } from '#contract/figure'
 import type { TopicStats } from '#contract/topics'
@@ -16,6 +18,9 @@ const REQUESTED_CONFIGS = ['cleanup.policy', 'retention.ms', 'min.insync.replica
 
 /** Maximum number of topics in the LRU cache of end offset samples. */
 const MAX_TRACKED_TOPICS = 20_000
+
+/** The default of `producer.id.expiration.ms`. A leader does not report the transactions that are older. */
+const PRODUCER_EXPIRATION_MS = DAY_MS
 
 /** Minimum time between two samples. */
 const MIN_SAMPLE_INTERVAL_MS = 400
@@ -40,8 +45,10 @@ interface OffsetSample {
   readonly recordsPerSec: number | null
 }
 
-/** Stores the latest end offsets of each topic, so that the next call can compute the produce rate. */
-export class ProduceRateTracker {
+/** Stores what one call has learned about each topic, such as the end offsets from which the next call computes the produce rate. */
+export class TopicTracker {
+  /** The topics in which a search by time has found old records. That search can read a remote tier, so it is not repeated. */
+  readonly oldTopics = new BoundedCache<string, true>(MAX_TRACKED_TOPICS)
   readonly #clock: Clock
   readonly #samples = new BoundedCache<string, OffsetSample>(MAX_TRACKED_TOPICS)
 
@@ -82,7 +89,7 @@ export async function readTopicStats(
   options: {
     readonly connectionId: ConnectionId
     readonly names: readonly string[]
-    readonly rateTracker: ProduceRateTracker
+    readonly tracker: TopicTracker
     readonly clock: Clock
     readonly signal: AbortSignal
   },
@@ -103,24 +110,40 @@ export async function readTopicStats(
   const offsetQueries = (timestampMs: number) =>
     partitionsWithLeader.map((entry) => ({ ...entry, timestampMs }))
   const requestOptions = { signal, timeoutMs: STATS_TIMEOUT_MS }
-  const [startOffsetResults, endOffsetResults, maxTimestampOffsets, configs, logDirs, producers] =
-    await Promise.all([
-      withFollowers(client).admin.listOffsets(offsetQueries(EARLIEST_TIMESTAMP), requestOptions),
-      withFollowers(client).admin.listOffsets(offsetQueries(LATEST_TIMESTAMP), requestOptions),
-      withFollowers(client).admin.listOffsets(offsetQueries(MAX_TIMESTAMP), requestOptions),
-      client.admin.describeConfigs(
-        existingTopics.map(({ name }) => ({
-          type: 'topic' as const,
-          name,
-          keys: REQUESTED_CONFIGS,
-          omitsDetails: true,
-        })),
-        { signal },
-      ),
-      client.admin.describeLogDirs(brokerIds, { ...requestOptions, partitions: partitionsWithLeader }),
-      client.admin.describeProducers(partitionsWithLeader, requestOptions),
-    ])
+  const { oldTopics } = options.tracker
+  const toTopicKey = (name: string) => `${options.connectionId}/${name}/${metadata.topics.get(name)?.topicId}`
+  const recentQueries = offsetQueries(Math.max(0, options.clock.nowMs() - PRODUCER_EXPIRATION_MS)).filter(
+    ({ topic }) => oldTopics.get(toTopicKey(topic)) === undefined,
+  )
+  const [
+    startOffsetResults,
+    endOffsetResults,
+    maxTimestampOffsets,
+    recentOffsets,
+    configs,
+    logDirs,
+    producers,
+  ] = await Promise.all([
+    withFollowers(client).admin.listOffsets(offsetQueries(EARLIEST_TIMESTAMP), requestOptions),
+    withFollowers(client).admin.listOffsets(offsetQueries(LATEST_TIMESTAMP), requestOptions),
+    withFollowers(client).admin.listOffsets(offsetQueries(MAX_TIMESTAMP), requestOptions),
+    withFollowers(client).admin.listOffsets(recentQueries, requestOptions),
+    client.admin.describeConfigs(
+      existingTopics.map(({ name }) => ({
+        type: 'topic' as const,
+        name,
+        keys: REQUESTED_CONFIGS,
+        omitsDetails: true,
+      })),
+      { signal },
+    ),
+    client.admin.describeLogDirs(brokerIds, { ...requestOptions, partitions: partitionsWithLeader }),
+    client.admin.describeProducers(partitionsWithLeader, requestOptions),
+  ])
   const transactionalTopics = topicsWithTransactions(producers)
+  const firstRecentOffsets = new Map(
+    recentOffsets.filter(({ error }) => error === null).map((entry) => [partitionKey(entry), entry.offset]),
+  )
   const sizes = sumLeaderSizesByTopic(existingTopics, logDirs)
   const configsByName = new Map(configs.map((config) => [config.name, config]))
   const readAtMs = options.clock.nowMs()
@@ -149,7 +172,14 @@ export async function readTopicStats(
       sizeBytes === undefined
         ? unknownFigure('The size could not be read.', readAtMs)
         : exactFigure(sizeBytes, readAtMs)
-    const gapReason = explainOffsetGaps(cleanupPolicy, transactionalTopics.has(name))
+    const oldCounts = recordTotals.starts.map(
+      (start) => (firstRecentOffsets.get(partitionKey(start)) ?? -1) - start.offset,
+    )
+    if (oldCounts.some((count) => count > 0)) oldTopics.set(toTopicKey(name), true)
+    const gapReason = explainOffsetGaps(cleanupPolicy, {
+      hasTransactions: transactionalTopics.has(name),
+      isRecent: oldCounts.every((count) => count === 0),
+    })
     return {
       name,
       // A count that lacks partitions and includes gaps is no estimate, because it can be wrong by any factor.
@@ -163,7 +193,7 @@ export async function readTopicStats(
       minInSyncReplicas: numericConfigValue(configResult?.configs, 'min.insync.replicas'),
       recordsPerSec:
         unreadReason === null
-          ? options.rateTracker.updateRate(options.connectionId, name, recordTotals.ends)
+          ? options.tracker.updateRate(options.connectionId, name, recordTotals.ends)
           : null,
       lastWriteMs: lastWriteMs >= 0 && unreadReason === null ? int64ToJson(lastWriteMs) : null,
       error: formatItemError(configResult?.error ?? null),
@@ -172,14 +202,19 @@ export async function readTopicStats(
 }
 
 /** Returns why the topic can have fewer records than offsets, or null. */
-function explainOffsetGaps(cleanupPolicy: string | null, hasTransactions: boolean): string | null {
+function explainOffsetGaps(
+  cleanupPolicy: string | null,
+  { hasTransactions, isRecent }: Readonly<Record<'hasTransactions' | 'isRecent', boolean>>,
+): string | null {
   if (cleanupPolicy?.includes('compact'))
     return 'These numbers count offsets. Compaction removes records, so there may be fewer records.'
   if (cleanupPolicy === null)
     return 'These are offsets, and Loupe could not read whether the topic is compacted.'
-  return hasTransactions
-    ? 'These are offsets, which transaction markers and aborted records can also occupy.'
-    : null
+  if (hasTransactions)
+    return 'These are offsets, which transaction markers and aborted records can also occupy.'
+  return isRecent
+    ? null
+    : 'These are offsets. Kafka does not report whether transactions or compaction left gaps in them more than a day ago.'
 }
 
 const UNKNOWN_STATS: Omit<TopicStats, 'name' | 'records' | 'size' | 'error'> = {
@@ -190,19 +225,22 @@ const UNKNOWN_STATS: Omit<TopicStats, 'name' | 'records' | 'size' | 'error'> = {
   lastWriteMs: null,
 }
 
-interface OffsetResult {
+interface PartitionOffset {
   readonly topic: string
   readonly partition: number
   readonly offset: number
+}
+
+interface OffsetResult extends PartitionOffset {
   readonly error: unknown
 }
 
-/** Counts the records of a topic. Partitions whose start or end offset is unknown are skipped. */
+/** Counts the records of a topic. Partitions whose start or end offset is unknown are skipped. `starts` omits empty partitions. */
 function countRecords(
   topic: string,
   startOffsetResults: readonly OffsetResult[],
   ends: readonly OffsetResult[],
-): { readonly count: number; readonly ends: EndOffsetSum } {
+): { readonly count: number; readonly starts: readonly PartitionOffset[]; readonly ends: EndOffsetSum } {
   const isReadableOffset = (entry: OffsetResult) =>
     entry.topic === topic && entry.error === null && entry.offset >= 0
   const startOffsets = new Map(
@@ -211,14 +249,16 @@ function countRecords(
   let count = 0
   let sum = 0
   const partitions: number[] = []
+  const starts: PartitionOffset[] = []
   for (const { partition, offset } of ends.filter(isReadableOffset)) {
     const start = startOffsets.get(partition)
     if (start === undefined) continue
     count += Math.max(0, offset - start)
     sum += offset
     partitions.push(partition)
+    if (start < offset) starts.push({ topic, partition, offset: start })
   }
-  return { count, ends: { sum, partitions } }
+  return { count, starts, ends: { sum, partitions } }
 }
 
 /**

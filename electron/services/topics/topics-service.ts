@@ -18,7 +18,7 @@ import { deleteRecords } from './delete-records.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'
 import { readTopicRates } from './topic-rates.ts'
-import { ProduceRateTracker, readTopicStats } from './topic-stats.ts'
+import { readTopicStats, TopicTracker } from './topic-stats.ts'
 import { readPartitionTiers } from './topic-tiers.ts'
 
 /** The configs that are requested for a `TopicDetail`. */
@@ -28,7 +28,7 @@ type DetailConfig = (typeof DETAIL_CONFIGS)[number]
 type TopicsService = AppServices['topics']
 
 export function createTopicsService(access: ClusterAccess, clock: Clock): TopicsService {
-  const rateTracker = new ProduceRateTracker(clock)
+  const tracker = new TopicTracker(clock)
   return {
     list: ({ connectionId, isPoll = false }, { signal }) =>
       withAppErrors('Listing topics', async () => {
@@ -38,7 +38,7 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
       }),
     stats: ({ connectionId, names }, { signal }) =>
       withAppErrors('Reading topic statistics', () =>
-        readTopicStats(access.client(connectionId), { connectionId, names, rateTracker, clock, signal }),
+        readTopicStats(access.client(connectionId), { connectionId, names, tracker, clock, signal }),
       ),
     lags: ({ connectionId }, { signal }) =>
       withAppErrors('Reading the lag of topics', () =>

@@ -16,7 +16,7 @@ import type { ClusterAccess } from '../../services/shared/cluster/cluster-access
 import type { ClusterView } from '../../services/shared/cluster/cluster-view.ts'
 import { OFFSETS_TOPIC } from '../../services/shared/cluster/missing-coordinators.ts'
 import { readStartAndEndOffsets } from '../../services/shared/offsets/read-offsets.ts'
-import { ProduceRateTracker, readTopicStats } from '../../services/topics/topic-stats.ts'
+import { readTopicStats, TopicTracker } from '../../services/topics/topic-stats.ts'
 import { COMMITTED_OFFSET, GROUP_IDS, TOPIC, type Truth } from './sick-topic.ts'
 
 const connectionId = ConnectionId.parse('simulated')
@@ -138,7 +138,7 @@ export const JOBS = {
   ...READ_JOBS,
   page: readRecords({ order: 'newest', limit: 1_000, readsWideValues: true }),
   count: async ({ view, process }, { truth, lostPartitions, bypassedPartitions, isCertain }, signal) => {
-    const options = { connectionId, names: [TOPIC], rateTracker: new ProduceRateTracker(process), signal }
+    const options = { connectionId, names: [TOPIC], tracker: new TopicTracker(process), signal }
     const [stats] = await readTopicStats(view, { ...options, clock: process })
     const { records } = stats ?? assert.fail()
     // The topic has transactions, so a complete count is an upper bound.

@@ -99,7 +99,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   {
     id: 'records',
     header: 'Records',
-    hint: 'End offsets minus start offsets. ≤ means that the topic is compacted or has transactions, so its offsets have gaps. ≥ means that some partitions could not be read.',
+    hint: 'End offsets minus start offsets. ≤ means that some offsets may have no record, because of compaction or transactions. ≥ means that some partitions could not be read.',
     width: 92,
     priority: 5,
     isNumeric: true,
