@@ -217,6 +217,21 @@ describe('consume --group', REQUIRES_KCAT, () => {
     ])
   })
 
+  it('waits for a slow reader, and commits nothing that is still in the pipe', async () => {
+    const args = toArguments(['consume', 'few', '-G', 'slow', '--format', 'raw', '--yes'])
+    const pipeInto = (reader: string) =>
+      readBytes('sh', [
+        '-c',
+        `"$@" | { read -r line; sleep 0.6; ${reader}; }`,
+        'sh',
+        process.execPath,
+        ...args,
+      ])
+    await pipeInto('true')
+    expect(toNumbers(String(await pipeInto('cat')))).toHaveLength(2)
+    expect(await consume('few', '--from', 'group:slow', '--format', 'raw')).toBe('')
+  })
+
   it('shares the partitions with kcat, and warns of it', async () => {
     const { child, output, result } = loupe.start(
       toArguments(['consume', 'shared', '-G', 'both', '-f', '--print', '%s\\n', '--yes']).slice(1),

@@ -108,6 +108,7 @@ async function consumeTopics(call: ConsumeCall, choice: TopicChoice): Promise<nu
 /** The flags that select and decode records. */
 type RangeFlags = Omit<
   typeof CONSUME_FLAGS,
+  | 'allow'
   | 'follow'
   | 'format'
   | 'print'

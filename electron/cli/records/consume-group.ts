@@ -1,6 +1,7 @@
 /** `loupe consume --group`: joins a group, prints its share of the records, and commits those that were written out. */
 import { once } from 'node:events'
 import { countOf } from '#broker/base/count-of'
+import { MINUTE_MS } from '#broker/base/units'
 import { advice, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'
@@ -16,6 +17,9 @@ type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
 
 /** With these flags, the group would get past records that were not printed. */
 const SELECTING_FLAGS = ['to', 'partition', 'last', 'filter', 'where', 'view'] as const
+
+/** The time for which the reader of a pipe may pause at the end. It is a consumer's default of `max.poll.interval.ms`. */
+const READER_TIMEOUT_MS = 5 * MINUTE_MS
 
 /** The topics of the member. A member that follows joins again when it has found more. */
 interface GroupTopics {
@@ -37,9 +41,9 @@ export async function consumeInGroup(call: ConsumeCall, groupId: string, { choic
   let topics = names.filter((name) => !missingNames.includes(name))
   if (topics.length === 0 && !flags.follow) return 0
   if (topics.length === 0) topics.push(...(await findMore(terminal.signal)))
+  const output = new TrackedOutput(terminal, flags['dry-run'] || flags.allow.includes('unchecked'))
   const confirmation = await confirmJoin(call, { groupId, topics, start })
   if (confirmation === null) return 0
-  const output = new TrackedOutput(terminal)
   const limit = { remainingCount: flags.limit ?? Number.POSITIVE_INFINITY }
   for (;;) {
     const printer = await toPrinter(topics)
@@ -119,7 +123,7 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
     }
   }
   const leave = async () => {
-    await output.settle()
+    await output.settle(READER_TIMEOUT_MS)
     return commit('leave').finally(() => membership.abort())
   }
   await readAssignments().catch(async (error: unknown) => {
@@ -128,8 +132,11 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
   })
   const { isCommitted } = await leave()
   terminal.report(current?.reader.caveats ?? [])
-  if (isCommitted) return 0
-  terminal.note(`The group ${groupId} rebalanced before the last commit, so it will read some records again.`)
+  if (isCommitted && (output.arrivedBytes === output.sentBytes || stop.aborted)) return 0
+  const cause = isCommitted
+    ? 'The next program has not read all records'
+    : 'The group rebalanced before the last commit'
+  terminal.note(`${cause}, so ${groupId} will read some records again.`)
   return EXIT_CODES.failed
 }
 

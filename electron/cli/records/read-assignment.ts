@@ -95,7 +95,7 @@ export class AssignmentReader {
 
   /** While records wait, the reader of a pipe can be far behind. */
   async settleIfCaughtUp(): Promise<void> {
-    if (this.#isCaughtUp) await this.#read.output.settle()
+    if (this.#isCaughtUp) await this.#read.output.settle(COMMIT_INTERVAL_MS)
   }
 
   #toKey({ topic, partition }: Pick<WholeRecord, 'topic' | 'partition'>): string {

@@ -1,41 +1,59 @@
 /**
  * Writes to stdout, and tells how much of it has arrived. A write to a pipe succeeds although its reader may end without
- * reading it, as `head` does. So bytes count only when more than a pipe holds has followed, or when the reader has
- * outlived them: the last byte is held back for a moment, and writing it fails if the reader has ended.
+ * reading it. So bytes count only after they have left the pipe. A reader such as `head` also drops bytes that it has
+ * read, so it must either read far beyond them, or outlive them: the last byte is held back until it has done so.
  */
 import fs from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { systemRuntime } from '#broker'
 import { KIB } from '#broker/base/units'
+import { waitUntil } from '#broker/base/wait-until'
+import { refusal } from '#contract/errors'
+import { openPipeGauge, type PipeGauge } from './open-pipe-gauge.ts'
 import type { Terminal } from './terminal.ts'
 
-/** More than a pipe (64 KiB on Linux) or a local socket (208 KiB) holds, with the buffer of its reader. */
-const PIPE_BYTES = 512 * KIB
+/** More than the buffer of a reader, together with a pipe (64 KiB) or a socket (208 KiB) that cannot be measured. */
+const READ_AHEAD_BYTES = 512 * KIB
 /** The time that a reader gets to end. */
 const HOLD_MS = 200
+const POLL_INTERVALS = { intervalMs: 2, maxIntervalMs: 100 }
 
 export class TrackedOutput {
   /** The bytes that were passed to `write`. */
   sentBytes = 0
   arrivedBytes = 0
   readonly #terminal: Terminal
-  readonly #isPipe: boolean
+  /** Null for a file or a terminal. */
+  readonly #measurePipe: PipeGauge | null = null
   #heldByte: Buffer | null = null
   #heldAtMs = 0
   #isBroken = false
 
-  constructor(terminal: Terminal) {
+  /** @throws AppError with code `refused` for a pipe that cannot be measured, unless `allowsUnchecked`. */
+  constructor(terminal: Terminal, allowsUnchecked: boolean) {
     const stats = fs.fstatSync(process.stdout.fd)
     this.#terminal = terminal
-    this.#isPipe = !stats.isFile() && !stats.isCharacterDevice()
+    if (stats.isFile() || stats.isCharacterDevice()) return
+    const gauge = openPipeGauge(process.stdout.fd, stats.isSocket())
+    if (gauge === null && !allowsUnchecked)
+      throw refusal(
+        'On this system, Loupe cannot see whether the next program has read the records from the pipe. If that program ends early, the group loses records. Write to a file instead.',
+        [{ label: 'Commit the records without this check', option: 'allow', value: 'unchecked' }],
+      )
+    // Ctrl-C ends the reader too, so only a later write proves anything.
+    this.#measurePipe = gauge ?? (() => (terminal.signal.aborted && this.#heldByte === null ? null : 0))
   }
 
   async write(text: string | Buffer): Promise<void> {
     if (text.length === 0) return
+    const isPipe = this.#measurePipe !== null
     const bytes = Buffer.concat([this.#heldByte ?? Buffer.alloc(0), Buffer.from(text)])
     this.sentBytes += Buffer.byteLength(text)
-    this.#heldByte = this.#isPipe ? bytes.subarray(-1) : null
-    if (await this.#send(this.#isPipe ? bytes.subarray(0, -1) : bytes))
-      this.arrivedBytes = Math.max(this.arrivedBytes, this.sentBytes - (this.#isPipe ? PIPE_BYTES : 0))
+    this.#heldByte = isPipe ? bytes.subarray(-1) : null
+    if (await this.#send(isPipe ? bytes.subarray(0, -1) : bytes)) {
+      const pendingBytes = isPipe ? READ_AHEAD_BYTES + (this.#measurePipe?.() ?? this.sentBytes) : 0
+      this.arrivedBytes = Math.max(this.arrivedBytes, this.sentBytes - pendingBytes)
+    }
     this.#heldAtMs = performance.now()
   }
 
@@ -44,15 +62,22 @@ export class TrackedOutput {
     if (performance.now() - this.#heldAtMs >= HOLD_MS) await this.#release()
   }
 
-  /** Counts all bytes if the reader is still there. For the end, and for a moment at which no records wait. */
-  async settle(): Promise<void> {
-    const { signal } = this.#terminal
-    const isHolding = this.#heldByte !== null
-    // Ctrl-C ends the reader too, so only a later write proves anything.
-    if (isHolding)
-      await sleep(signal.aborted ? HOLD_MS : Math.max(0, this.#heldAtMs + HOLD_MS - performance.now()))
+  /**
+   * Counts all bytes if the reader takes them, and is still there a moment later. For the end, and for a moment at which
+   * no records wait. Gives up if the reader takes nothing for `timeoutMs`.
+   */
+  async settle(timeoutMs: number): Promise<void> {
+    const measure = this.#measurePipe
+    if (measure === null || this.arrivedBytes === this.sentBytes) return
+    const isStopped = () => this.#terminal.signal.aborted
+    const limits = { ...POLL_INTERVALS, clock: systemRuntime.clock, timeoutMs }
+    for (let unreadBytes = measure(); unreadBytes && !isStopped(); unreadBytes = measure())
+      if (!(await waitUntil(() => measure() !== unreadBytes || isStopped(), limits))) break
+    const isEmpty = measure() === 0
+    if (isEmpty) await sleep(HOLD_MS)
+    const hasOutlived = isEmpty && measure() === 0
     await this.#release()
-    if (!this.#isBroken && (isHolding || !signal.aborted)) this.arrivedBytes = this.sentBytes
+    if (hasOutlived && !this.#isBroken) this.arrivedBytes = this.sentBytes
   }
 
   async #release(): Promise<void> {
