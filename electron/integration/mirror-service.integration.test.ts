@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
-import type { MirrorSpec } from '#contract/mirror'
+import type { Drill, MirrorSpec } from '#contract/mirror'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import type { App } from '../wiring/create-app.ts'
@@ -345,7 +345,11 @@ it('stops the source in a drill, and starts it again also after a cancel', async
   controller.abort()
   await cancelled
   expect(await sourceState()).toBe('running')
-  const drill = await readLast(app.services.mirror.drill({ ...address, stopSeconds: 0 }, context))
+  let drill: Drill | undefined
+  let whenWritten: Promise<void> | undefined
+  for await (drill of app.services.mirror.drill({ ...address, stopSeconds: 0 }, context))
+    if (drill.steps.length === 2) whenWritten ??= east.write('orders', ['after the restart'])
+  await whenWritten
   expect(drill).toMatchObject({ hasStoppedSource: true, topics: [{ lostCount: 7 }], caveats: [] })
   expect(drill?.groups).toMatchObject([{ repeatedCount: 40 }, { skippedCount: 5 }, { groupId: 'unknown' }])
 })
@@ -360,7 +364,7 @@ it('reports a gap, and lists records that only one side has', async () => {
     context,
   )
   expect(await verify()).toMatchObject({
-    topics: [{ equal: 90, missing: 2, extra: 1, pending: 5 }],
+    topics: [{ equal: 90, missing: 2, extra: 1, pending: 6 }],
     differences: [
       { kind: 'missing', partition: 0, firstOffset: 100, lastOffset: 101, count: 2 },
       { kind: 'extra', firstOffset: 90, count: 1 },
@@ -370,7 +374,7 @@ it('reports a gap, and lists records that only one side has', async () => {
   const gap = { text: expect.stringContaining('Gap in orders-0: the offsets 102 to 104') }
   expect((await status()).findings).toMatchObject([gap])
   await app.services.mirror.resume({ ...address, sourceId: east.connectionId }, context)
-  await expect.poll(lag, POLL).toMatchObject({ position: 107, lagRecords: 0 })
+  await expect.poll(lag, POLL).toMatchObject({ position: 108, lagRecords: 0 })
   expect((await status()).findings).toMatchObject([gap])
 })
 

@@ -119,7 +119,9 @@ it('does not call the records of a hidden copy lost', async () => {
     findings: [],
     caveats: [],
   }
-  const result = await readLast(runDrill(view, { ...view.call, note: null, groupIds: [], report }))
+  const result = await readLast(
+    runDrill(view, { ...view.call, note: null, stoppedAtMs: null, groupIds: [], report }),
+  )
   expect(result?.topics).toEqual([])
   expect(listMessages(result?.caveats ?? [])).toContainEqual(
     expect.stringMatching(/^other.payments is not counted: .* not authorized/),

@@ -403,6 +403,7 @@ async function* runDrill(
     caveats: [],
   }
   let note: TargetNote | null = null
+  let stoppedAtMs: number | null = null
   let groupIds: string[] = []
   if (stopSeconds !== undefined) {
     const { connectionId } = mirror.source
@@ -416,6 +417,7 @@ async function* runDrill(
     yield (report = withStep(report, `Stop ${call.source.name} for ${stopSeconds} s`))
     try {
       await services().localCluster.stop({ connectionId }, lasting)
+      stoppedAtMs = Math.floor(clock.nowMs())
       await delay(clock, stopSeconds * 1_000, context.signal)
       note = await (await thread.client()).mirrors.noteTarget(call, context)
       yield (report = withStep(report, `Start ${call.source.name} again`))
@@ -423,7 +425,14 @@ async function* runDrill(
       await services().localCluster.start({ connectionId }, lasting)
     }
   }
-  const drill = { ...call, source: toSideAddress(dependencies, mirror.source), note, groupIds, report }
+  const drill = {
+    ...call,
+    source: toSideAddress(dependencies, mirror.source),
+    note,
+    stoppedAtMs,
+    groupIds,
+    report,
+  }
   yield* thread.stream(context, ({ mirrors }) => mirrors.drill(drill, context))
 }
 

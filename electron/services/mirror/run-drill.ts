@@ -3,7 +3,7 @@
  * that with what the group has yet to read on the source. It joins no group and commits nothing.
  */
 
-import type { TopicPartition } from '#broker'
+import { systemRuntime, type TopicPartition } from '#broker'
 import { assert } from '#broker/base/assert'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
@@ -77,6 +77,7 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
     readBounds(view, 'source', topics.partitions),
     readGroups(view, 'source', { knownIds: call.groupIds }),
   ])
+  const laterOffsets = await findLaterOffsets(view, topics.partitions, call.stoppedAtMs)
   report = withStep(report, 'Translate the committed offsets')
   const [committed, checkpoints] = [new Map(note.committed), new Map(note.checkpoints)]
   const members = groups.offsets.map(([groupId, offsets]) => ({
@@ -126,9 +127,18 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
     }
     if (ownBounds === undefined || remote === null) omit('its leader does not answer.')
     else
-      await rehearse(view, { ...partition, ...ownBounds, ...traitsOf(topic), remote, readers }, report).catch(
-        (error: unknown) => omit(describeError(error)),
-      )
+      await rehearse(
+        view,
+        {
+          ...partition,
+          ...ownBounds,
+          highWatermark: Math.min(ownBounds.highWatermark, laterOffsets.get(key) ?? Number.POSITIVE_INFINITY),
+          ...traitsOf(topic),
+          remote,
+          readers,
+        },
+        report,
+      ).catch((error: unknown) => omit(describeError(error)))
   }
   report = withStep(report, 'Compare the schema ids')
   yield report
@@ -141,6 +151,28 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
       ),
     )
   yield withStep(report, null)
+}
+
+/**
+ * Returns, by `partitionKey`, the first record that a producer has created after the source was stopped. The source has
+ * received it after its restart, so a fail-over would not lose it. A timestamp in the future proves nothing.
+ */
+async function findLaterOffsets(
+  view: MirrorView,
+  partitions: readonly TopicPartition[],
+  timestampMs: number | null,
+) {
+  if (timestampMs === null) return new Map<string, number>()
+  const queries = partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs }))
+  const results = await onSide(view, 'source', () =>
+    view.client('source').admin.listOffsets(queries, { signal: view.signal, isolation: 'readUncommitted' }),
+  )
+  const nowMs = systemRuntime.clock.nowMs()
+  return new Map(
+    results
+      .filter((found) => found.offset >= 0 && found.timestampMs <= nowMs)
+      .map((found) => [partitionKey(found), found.offset]),
+  )
 }
 
 /** Adds the counts of one partition to the report. */

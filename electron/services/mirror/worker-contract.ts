@@ -57,6 +57,8 @@ export interface TargetNote {
 export interface DrillCall extends MirrorCall {
   /** Null notes the target now. */
   readonly note: TargetNote | null
+  /** When the drill had stopped the source, or null if it has not stopped it. */
+  readonly stoppedAtMs: number | null
   /** The groups that the source had before it was stopped. */
   readonly groupIds: readonly string[]
   readonly report: Drill
