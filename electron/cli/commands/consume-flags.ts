@@ -2,7 +2,6 @@
 import { MAX_SCAN_RECORDS } from '#contract/messages'
 import { FormatName } from '#contract/payload-formats'
 import {
-  allowFlag,
   CHANGE_FLAGS,
   choiceFlag,
   FORMAT_FLAGS,
@@ -52,6 +51,5 @@ export const CONSUME_FLAGS = {
   spreadsheet: FORMAT_FLAGS.spreadsheet,
   view: textFlag('NAME', 'use a view that was saved in the app, or the file of an exported view'),
   group: { ...textFlag('ID', 'join this consumer group, and commit the printed records'), short: 'G' },
-  allow: allowFlag(['unchecked']),
   ...CHANGE_FLAGS,
 }

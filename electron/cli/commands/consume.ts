@@ -108,7 +108,6 @@ async function consumeTopics(call: ConsumeCall, choice: TopicChoice): Promise<nu
 /** The flags that select and decode records. */
 type RangeFlags = Omit<
   typeof CONSUME_FLAGS,
-  | 'allow'
   | 'follow'
   | 'format'
   | 'print'

@@ -41,7 +41,7 @@ export async function consumeInGroup(call: ConsumeCall, groupId: string, { choic
   let topics = names.filter((name) => !missingNames.includes(name))
   if (topics.length === 0 && !flags.follow) return 0
   if (topics.length === 0) topics.push(...(await findMore(terminal.signal)))
-  const output = new TrackedOutput(terminal, flags['dry-run'] || flags.allow.includes('unchecked'))
+  const output = new TrackedOutput(terminal)
   const confirmation = await confirmJoin(call, { groupId, topics, start })
   if (confirmation === null) return 0
   const limit = { remainingCount: flags.limit ?? Number.POSITIVE_INFINITY }

@@ -34,7 +34,7 @@ function openCLibrary() {
       }).functions ?? null
     )
   } catch {
-    return null // the caller refuses the pipe, as it does without the module
+    return null // the caller continues as it does without the module
   } finally {
     process.emitWarning = emitWarning
   }

@@ -8,7 +8,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { systemRuntime } from '#broker'
 import { KIB } from '#broker/base/units'
 import { waitUntil } from '#broker/base/wait-until'
-import { refusal } from '#contract/errors'
 import { openPipeGauge, type PipeGauge } from './open-pipe-gauge.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -29,19 +28,14 @@ export class TrackedOutput {
   #heldAtMs = 0
   #isBroken = false
 
-  /** @throws AppError with code `refused` for a pipe that cannot be measured, unless `allowsUnchecked`. */
-  constructor(terminal: Terminal, allowsUnchecked: boolean) {
+  constructor(terminal: Terminal) {
     const stats = fs.fstatSync(process.stdout.fd)
     this.#terminal = terminal
     if (stats.isFile() || stats.isCharacterDevice()) return
-    const gauge = openPipeGauge(process.stdout.fd, stats.isSocket())
-    if (gauge === null && !allowsUnchecked)
-      throw refusal(
-        'On this system, Loupe cannot see whether the next program has read the records from the pipe. If that program ends early, the group loses records. Write to a file instead.',
-        [{ label: 'Commit the records without this check', option: 'allow', value: 'unchecked' }],
-      )
-    // Ctrl-C ends the reader too, so only a later write proves anything.
-    this.#measurePipe = gauge ?? (() => (terminal.signal.aborted && this.#heldByte === null ? null : 0))
+    // macOS reports the unread bytes as the size of a pipe, and other systems report 0. Ctrl-C ends the reader too, so only a later write proves anything.
+    const readSize = () =>
+      terminal.signal.aborted && this.#heldByte === null ? null : fs.fstatSync(process.stdout.fd).size
+    this.#measurePipe = openPipeGauge(process.stdout.fd, stats.isSocket()) ?? readSize
   }
 
   async write(text: string | Buffer): Promise<void> {
