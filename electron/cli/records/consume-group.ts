@@ -89,7 +89,10 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
     const [assignmentId, offsets] = [current?.assignmentId ?? 0, current?.reader.arrivedOffsets ?? []]
     const result = await client.groups.commit({ ...group, memberKey, assignmentId, offsets, next })
     const denials = result.deniedTopics.map((topic) =>
-      incomplete('unreadable', `${topic}: Nothing is committed, because you may not read this topic.`),
+      incomplete(
+        'unreadable',
+        `${topic}: Nothing is committed, because you are not authorized to read this topic.`,
+      ),
     )
     terminal.report(denials)
     return result

@@ -173,7 +173,8 @@ async function describeReadable({ sample, isExact, ...source }: RuleContext): Pr
       ...describeReadableFields(fields),
       fields.losesUnknownBytes &&
         'Some records lose the bytes that their schema or format does not describe, such as unknown fields of Protobuf.',
-      !isExact && 'Loupe has checked only a sample. Other records can have more fields that stay readable.',
+      !isExact &&
+        'Loupe has checked only a sample. Other records may contain more fields that remain readable.',
     ].filter((sentence) => sentence !== false)
   } catch (error) {
     // A registry that does not answer must not block a copy that needs no schemas.

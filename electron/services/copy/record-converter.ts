@@ -291,7 +291,7 @@ export class RecordConverter {
       return
     this.fitter.refuseUnless(
       'unreadable',
-      `A value has the schema id ${id}, but ${lacksRegistry ? 'the source has no schema registry' : 'the file does not contain that schema'}. In the registry of the target, the id can name another schema.${lacksRegistry ? ' Add the registry to the source.' : ''}`,
+      `A value has the schema id ${id}, but ${lacksRegistry ? 'the source has no schema registry' : 'the file does not contain that schema'}. In the registry of the target, the id may refer to a different schema.${lacksRegistry ? ' Add the registry to the source.' : ''}`,
     )
   }
 

@@ -199,10 +199,10 @@ async function copySettings(
     ),
   )
   if (!wanted || !current)
-    return [`The settings of ${subject} are left out, because a login may not read them.`]
+    return [`The settings of ${subject} are left out, because a login is not authorized to read them.`]
   if (haveSameFields(wanted, current)) return []
   if (!isNew || !haveSameFields(current, NO_SETTINGS))
-    return [`${subject} has other settings in the target, which stay.`]
+    return [`${subject} has different settings in the target, which are kept.`]
   const lostFields = await writeSubjectSettings(target, { subject, current, wanted, signal })
   return lostFields.length === 0 ? [] : [describeLoss(subject, lostFields)]
 }

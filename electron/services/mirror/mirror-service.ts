@@ -118,7 +118,7 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
         if (!isCancellation(error)) throw error
         throw new AppError(
           'broker-error',
-          'The mirror had already started, and was deleted again. What it has copied stays in the target.',
+          'The mirror had already started, and was deleted again. What it has copied remains in the target.',
         )
       }
       return { connector: configs[0]?.['name'] ?? '' }

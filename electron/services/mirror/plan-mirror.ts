@@ -206,7 +206,7 @@ export function findConflicts(
       return toRefusals(config, [
         {
           allowance: 'shared-topics',
-          text: `${topic} contains the state of a service. The same service on the target would take the copies for its own.`,
+          text: `${topic} contains the state of a service. The same service on the target would treat the copies as its own state.`,
           fix: 'Leave it out, unless that service is stopped.',
         },
       ])

@@ -288,11 +288,11 @@ function adviseGroup(
       'There, auto.offset.reset decides where it continues, so it can repeat or skip more records than are counted.',
     )
   if (call.syncsGroupOffsets && note.activeGroupIds.includes(groupId))
-    return warn(`${groupId} does not get its offsets.`, `The group has members on ${name}.`)
+    return warn(`${groupId} does not receive its offsets.`, `The group has members on ${name}.`)
   return uncommitted.length === 0
     ? []
     : warn(
         `The offsets of ${groupId} are not committed on ${name}.`,
-        'Commit those of the checkpoints before its consumers start there.',
+        'Commit the checkpoint offsets before its consumers start there.',
       )
 }

@@ -128,7 +128,7 @@ async function comparePartition(
     report.caveats.push(
       incomplete(
         'limited',
-        `Of ${topic}-${partition}, only the newest ${MAX_COMPARED_OFFSETS} copied offsets are compared.`,
+        `In ${topic}-${partition}, only the newest ${MAX_COMPARED_OFFSETS} copied offsets are compared.`,
       ),
     )
   const verdicts = judgeRecords(

@@ -160,6 +160,6 @@ function describeShadowed({ shadowed, meanings: [meaning] }: NameUse): Caveat[] 
 function describeRival({ rival, meanings: [meaning] }: NameUse): Caveat[] {
   if ((rival !== 'column' && rival !== 'alias') || meaning === undefined) return []
   const chosen = rival === 'column' ? 'the stored column of one table' : 'the alias in the SELECT'
-  const message = `The name ${meaning.name} means ${chosen}. The records of a topic also have such a field. To get that one, write the name of its table before it.`
+  const message = `The name ${meaning.name} means ${chosen}. The records of a topic also have such a field. To use that field, qualify it with the table name.`
   return [advice(message, 'assumed')]
 }

@@ -157,7 +157,7 @@ function describeMasks(topic: string, paths: MaskedTable['paths'], hasPlaceholde
   if (paths.length === 0) return []
   const start = `Masking hides values in ${formatNames(paths.map((path) => path.join('.')))} of ${topic}.`
   return hasPlaceholders
-    ? [advice(`${start} Equal values have the same placeholder, but their order means nothing.`, 'masked')]
+    ? [advice(`${start} Equal values have the same placeholder, but their order is meaningless.`, 'masked')]
     : [approximate('masked', `${start} All of them are ${MASK}, so different rows can look equal.`)]
 }
 

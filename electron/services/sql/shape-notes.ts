@@ -46,7 +46,7 @@ export async function inspectTextPath(
           (textSql, path) =>
             `if(${readJsonPathSql(textSql, path)} IS NULL AND list_count(${readJsonListSql(textSql, path)}) > 0, 'a', NULL)`,
         )
-  const message = `${place.path.join('.')} is NULL in ${countOf(plainCount, 'record')}, in which the path meets a value that is no object.`
+  const message = `${place.path.join('.')} is NULL in ${countOf(plainCount, 'record')}, in which the path reaches a value that is not an object.`
   return {
     isList: hiddenCount > 0 || listCount > 0,
     caveats: plainCount === 0 ? [] : [advice(message, 'ignored')],

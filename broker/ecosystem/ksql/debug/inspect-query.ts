@@ -96,7 +96,8 @@ export function* explainDrop(server: KsqlServer, query: PersistentQuery, dropId:
   const { map, storePartitions } = stateOf(server, query)
   const { runner, watch } = server.queries.runOf(query.id) ?? {}
   const { event, drop } = watch?.dropsOf('no-match').find(({ id }) => id === dropId) ?? {}
-  if (event === undefined || drop === undefined) throw new KsqlError('Newer drops have replaced this one.')
+  if (event === undefined || drop === undefined)
+    throw new KsqlError('This dropped record is no longer kept, because newer ones have replaced it.')
   const join = map.node(event.step)
   const other = findOtherSide(map, join, map.senderOf(event))
   const parts = storePartitions.filter(({ store }) => store.spec.name === other?.storeName)

@@ -83,7 +83,7 @@ export async function writeTest(run: DryRun, request: TestRequest, clock: Clock)
         : []),
       ...(isDifferent
         ? [
-            'The last record has another number of results than in the dry run. A test has one partition, and only these records.',
+            'The last record produces a different number of results than in the dry run. A test has one partition, and only these records.',
           ]
         : []),
     ].map((message): PlainCaveat => ({ code: 'differs', effect: 'approximate', message })),

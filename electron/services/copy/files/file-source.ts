@@ -100,7 +100,7 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
       `Left out: ${unusedNames.join(', ')}. In SQL these names describe a record. Rename a column to keep it in the value.`,
     )
   const isReversed = isNewestFirst(sample, columns)
-  if (isReversed) notes.add('The file lists the newest records first, so Loupe reads it from its end.')
+  if (isReversed) notes.add('The file lists the newest records first, so Loupe reads it from the end.')
   const { temporaryPath, signal } = options
   const rows =
     isReversed && temporaryPath !== null ? reverseRows(rowsInFile, temporaryPath, signal) : rowsInFile
@@ -266,7 +266,7 @@ function findColumn(source: FileSource, names: readonly string[], wanted: string
   if (name !== undefined) return name
   const known =
     names.length === 0
-      ? 'It has no columns, or no row that can be read. A plan without this choice shows which.'
+      ? 'It has no columns, or no row that can be read. A plan without this choice shows the cause.'
       : `It has ${names.slice(0, MAX_NAMED_COLUMNS).join(', ')}.`
   throw new AppError('invalid-input', `${path.basename(source.path)} has no column “${wanted}”. ${known}`)
 }

@@ -7,7 +7,7 @@ import type { PayloadPart } from './schema-payload.ts'
 
 export const BLIND = approximate(
   'assumed',
-  "The topic's records could not be read, so Loupe cannot follow their format and their partitioner.",
+  "The topic's records could not be read, so Loupe cannot detect their format and partitioner.",
 )
 
 /** Returns a few words for the form that text in the format `auto` must have or gets, or null if any text is sent as it is. */
@@ -43,7 +43,7 @@ export function describeFormatGuess(
   { description }: NonNullable<PartPlan['guess']>,
   part: PayloadPart,
 ): Caveat {
-  return advice(`The ${part} is encoded like the topic's: ${description}.`, `guessed-${part}`)
+  return advice(`The ${part} is encoded like the existing records: ${description}.`, `guessed-${part}`)
 }
 
 export function describeEncodingGuess(plan: PartPlan, part: PayloadPart): Caveat {

@@ -53,7 +53,7 @@ interface Follower {
 }
 
 const STORED_FORM = advice(
-  'The topic has a key in another form, such as an earlier version of its schema. The record gets the same bytes.',
+  'The topic contains this key in a different encoding, such as an earlier version of its schema. The record uses the same bytes.',
 )
 const NO_VALUE = advice('The topic has no value for the key, so the tombstone deletes nothing.')
 
@@ -182,7 +182,7 @@ export class KeyFollower {
     const { plan } = this.fitter
     const gap = caveats.find(({ code }) => code !== 'limited' || plan.evolvedKeyId !== undefined)
     if (gap === undefined || plan.isBlind) return
-    const message = `${plan.topic} can have the key in another version of its schema, which the tombstone would not delete. ${gap.message}`
+    const message = `${plan.topic} may contain the key in another version of its schema, which the tombstone would not delete. ${gap.message}`
     this.fitter.refuseUnless('unchecked', message)
   }
 
@@ -243,7 +243,7 @@ function describePlaces(places: readonly Place[]) {
 
 function describeRest(rest: readonly StoredKey[]) {
   return advice(
-    `The tombstone has the bytes and the partition that you have chosen. A value of the key with other bytes or in another place stays in ${formatPartitions(rest)}.`,
+    `The tombstone has the bytes and the partition that you have chosen. A value of the key with different key bytes or in another partition remains in ${formatPartitions(rest)}.`,
     'risk',
   )
 }

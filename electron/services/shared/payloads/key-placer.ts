@@ -21,11 +21,11 @@ const MIN_ODDS = 200
 const MIN_SPREAD_KEYS = 3
 
 export const KEPT_KEY = advice(
-  'A key that the topic already has goes to its partition.',
+  'A key that already exists in the topic is written to the same partition.',
   'guessed-partitioner',
 )
 export const MOVED_KEY = advice(
-  "A key goes where the topic's producers put it now. An earlier record with that key is in another partition.",
+  "A key is written to the partition that the topic's producers currently use. An earlier record with that key is in another partition.",
 )
 
 export function planPlacement({ topic, partitionCount, records }: TopicSample): Placement {
@@ -77,7 +77,7 @@ export function planPlacement({ topic, partitionCount, records }: TopicSample): 
 export function describePlacement({ partitioner, reason }: Placement): Caveat | null {
   if (reason === 'few-keys')
     return advice(
-      `The topic has too few keys to show its partitioner, so new keys go by ${partitioner}, Kafka's default.`,
+      `The topic has too few keys to detect its partitioner, so new keys are partitioned with ${partitioner}, Kafka's default.`,
       'assumed',
     )
   return reason === 'detected' && partitioner !== 'murmur2'

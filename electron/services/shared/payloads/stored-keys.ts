@@ -185,7 +185,7 @@ export class StoredKeys {
   #describeGap(): string {
     if (this.#hasForgottenWrites) return 'This write has more keys than Loupe keeps in memory.'
     return this.#fronts === null
-      ? 'The topic could not be read, or not in time.'
+      ? 'The topic could not be read, or the read timed out.'
       : `Loupe has read only the newest ${countOf(this.#readCount, 'record')}.`
   }
 

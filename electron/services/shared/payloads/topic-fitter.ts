@@ -164,7 +164,7 @@ export class TopicFitter {
   checkHeaders({ value, headers }: Pick<RecordParts<Buffer | null>, 'value' | 'headers'>): void {
     const missingNames = this.plan.hasEvents && value !== null ? describeMissingEventHeaders(headers) : null
     if (missingNames === null) return
-    const message = `The records of ${this.plan.topic} are CloudEvents, whose consumers need these further headers: ${missingNames}.`
+    const message = `The records of ${this.plan.topic} are CloudEvents, whose consumers need these additional headers: ${missingNames}.`
     this.refuseUnless('unreadable', message)
   }
 
@@ -178,7 +178,7 @@ export class TopicFitter {
   refuseMisfit(part: PayloadPart, reason: string, choices: readonly Choice[] = []): void {
     const plan = this.plan[part]
     const form = plan.guess?.description ?? describeHabit(plan, part)
-    const message = `The ${part} is not like those of ${this.plan.topic} (${form}), so their consumers could fail on it. ${reason}`
+    const message = `The ${part} does not match the format of ${this.plan.topic} (${form}), so their consumers could fail on it. ${reason}`
     this.refuseUnless('unreadable', message.trim(), choices)
   }
 
