@@ -220,6 +220,17 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
     expect(JSON.stringify(results)).toContain('ofer does not exist')
   })
 
+  it('refuses a table name with the dots of a captured topic', async () => {
+    const { 'table.name.format': _, ...config } = sinkConfig()
+    const { stderr } = await applyFile({
+      ...config,
+      name: 'dotted',
+      topics: 'eu.erp.orders.offer',
+      'auto.create': 'true',
+    })
+    expect(stderr).toContain('table.name.format=offer')
+  })
+
   it('applies a truncate, and fails a sink that flattens it or shares its table', async () => {
     await create(eventSinkOf('offer', 'events'))
     await create({ ...eventSinkOf('offer', 'merged'), topics: 'shop.public.offer,shop.public.guest' })

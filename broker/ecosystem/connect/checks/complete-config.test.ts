@@ -273,6 +273,13 @@ describe('an existing connector', () => {
     expect(add(config, beside(config))).toEqual({})
   })
 
+  it('gets the settings of a transform that is added', () => {
+    expect(add({ ...SINK, ...UNWRAP }, beside(SINK))).toEqual({
+      'transforms.u.replace.null.with.default': 'false',
+      'transforms.u.delete.tombstone.handling.mode': 'delete-to-tombstone',
+    })
+  })
+
   it('keeps its publication when its filter is removed', () => {
     expect(add(CAPTURE, beside({ ...FILTERED, ...OWN }))).toEqual(OWN)
   })

@@ -70,15 +70,23 @@ const CAPTURED_NAME = /^[^.]+\.[^.]+\./
 const TABLE_FILTER = /^(table|schema)\.((in|ex)clude\.list|(white|black)list)$/
 
 /**
- * Returns the settings to add. If the connector exists, it gets no new setting, but it keeps those that a completion can have
+ * Returns the settings to add. If the connector exists, only its new transforms get settings. It keeps those that a completion can have
  * added, so that applying the same file again changes nothing.
  */
 export function completeConfig(config: Config, facts: CompletionFacts): Addition[] {
   const current = facts.connectors.find((each) => each.config['name'] === config['name'])?.config
   const slot = chooseSlot(config, facts)
   const view = toView({ ...config, ...slot }, facts.workerConverters ?? {})
+  const isOfNewTransform = (name: string) =>
+    view.steps.some(
+      ({ prefix }) =>
+        prefix.startsWith('transforms.') &&
+        name.startsWith(prefix) &&
+        current?.[`${prefix}type`] === undefined,
+    )
   const isWanted = ([name, value]: [string, string]) =>
-    !Object.hasOwn(config, name) && (current === undefined || current[name] === value)
+    !Object.hasOwn(config, name) &&
+    (current === undefined || current[name] === value || isOfNewTransform(name))
   const byKey = current !== undefined || readsChanges(view, facts) ? writeByKey(view) : {}
   const truncates = planTruncates(view, facts, Object.keys(byKey).length > 0)
   const isOwnJdbcSink = view.connector.shortName === 'JdbcSinkConnector' && runsInLoupe(view, facts)

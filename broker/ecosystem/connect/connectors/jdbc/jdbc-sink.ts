@@ -232,7 +232,7 @@ function toTableNamer(settings: Settings, isDebezium: boolean): (topic: string) 
     format.replaceAll('${topic}', () => (replaced === null ? topic : topic.replace(replaced, '_')))
 }
 
-/** Finds the tables that the config names, that do not exist, and that the sink will not create. */
+/** Finds the tables that the config names, that do not exist, and that the sink will not or cannot create. */
 async function findMissingTables(
   settings: Settings,
   context: PluginContext,
@@ -240,10 +240,23 @@ async function findMissingTables(
 ): Promise<Finding[]> {
   const options = readOptions(settings, isDebezium)
   const usesTopic = readTableFormat(settings, isDebezium).includes('${topic}')
-  if (options.createsTables || options.hasTablesOfEvents || (usesTopic && routesTopics(settings.config)))
-    return []
+  if (options.hasTablesOfEvents || (usesTopic && routesTopics(settings.config))) return []
   const names = new Set((usesTopic ? settings.list('topics') : ['']).map(toTableNamer(settings, isDebezium)))
-  if (names.size === 0) return []
+  const url = settings.text('connection.url')
+  const invalidName = [...names].find((name) => hasTooManyDots(name, url))
+  if (invalidName !== undefined)
+    return [
+      {
+        level: 'error',
+        isMistake: true,
+        text: `${invalidName} cannot be the name of a table, because its dots would separate a database and a schema.`,
+        fix:
+          names.size === 1
+            ? `Name the table, for example with table.name.format=${invalidName.split('.').at(-1)}.`
+            : 'Remove the start of the names with the transform RegexRouter, or set table.name.normalize=true.',
+      },
+    ]
+  if (names.size === 0 || options.createsTables) return []
   const database = await openExistingDatabase(settings, context)
   const findings: Finding[] = []
   try {
@@ -262,6 +275,13 @@ async function findMissingTables(
     await database?.close()
   }
   return findings
+}
+
+/** PostgreSQL accepts its own database before the schema. In SQLite, a dot is a part of the name. */
+function hasTooManyDots(name: string, url: string): boolean {
+  const [first, ...rest] = name.toLowerCase().split('.')
+  const [, database] = /^jdbc:postgresql:\/\/[^/]*\/([^?]*)/.exec(url.toLowerCase()) ?? []
+  return /^jdbc:(postgresql|mysql|mariadb):/.test(url) && rest.length > (first === database ? 2 : 1)
 }
 
 /** The key must not bring back a field that a transform has removed from the value, renamed or masked. */
