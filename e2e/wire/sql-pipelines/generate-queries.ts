@@ -87,8 +87,17 @@ export function generateQueries(
         },
         'FROM orders',
         shop.isPostgres
-          ? ['MAX(due - DATE(placed)) AS days', 'SUM(LENGTH(note)) FILTER (WHERE quantity > 1) AS letters']
-          : ['MAX(DATEDIFF(due, placed)) AS days', 'SUM(LENGTH(note)) AS letters'],
+          ? [
+              'MAX(due - DATE(placed)) AS days',
+              'SUM(LENGTH(note)) FILTER (WHERE quantity > 1) AS letters',
+              `MAX(TO_CHAR(due, 'YYYY-MM-DD')) AS last_due`,
+            ]
+          : [
+              'MAX(DATEDIFF(due, placed)) AS days',
+              'SUM(LENGTH(note)) AS letters',
+              `MAX(DATE_FORMAT(placed, '%Y-%m-%d %H:%i')) AS last_placed`,
+              `COUNT(CONCAT(status, note)) AS noted`,
+            ],
       ),
     ),
     toQuery(

@@ -232,6 +232,13 @@ async function* loadInput(
   const caveats = wholeTopics
     .filter((topic) => ranges.some((range) => range.topic === topic && range.isCut))
     .map((topic) => limited(`Only the oldest records of ${topic} were read, so its table is incomplete.`))
+  for (const topic of replay.plan.topology.describe().sourceTopics)
+    if (!topics.includes(topic))
+      caveats.push(
+        limited(
+          `A dry run does not read ${topic}, so it can count a row twice where the query would stop at an update.`,
+        ),
+      )
   const limits = await readDefaultTimeLimits(client, signal)
   return { ranges, caveats, input: { ...ordered, items, partitionCounts, nowMs, limits } }
 }

@@ -44,8 +44,13 @@ export class QueryMap {
     return this.#nodes.get(name) ?? unreachable('the plan has the step', { name })
   }
 
+  /** A check that is in no stage belongs to the aggregation. */
   stageOf(node: StepNode): Stage {
-    return this.stages.find(({ steps }) => steps.includes(node)) ?? unreachable('every step has a stage')
+    return (
+      this.stages.find(({ steps }) => steps.includes(node)) ??
+      this.stages.find(({ kind }) => kind === 'aggregate') ??
+      unreachable('every step has a stage')
+    )
   }
 
   /** Returns the viewer for the records that leave a step. */

@@ -27,19 +27,18 @@ const KINDS: Readonly<Record<string, readonly [Stage['kind'], title: string]>> =
   'foreign-key-join': ['join', 'Join'],
   aggregate: ['aggregate', 'Aggregate'],
   filter: ['filter', 'Filter'],
-  process: ['filter', 'Check spelling'],
   'select-key': ['map', 'New key'],
   'flat-map-values': ['map', 'Explode'],
 }
 
-/** Returns the stages. Each comes after its inputs. */
+/** Returns the stages that lead to the result, without the branches that only check records. Each comes after its inputs. */
 export function findStages({ layout: { nodes } }: Topology, outline: Outline, sinkName: string): Stage[] {
   const clauses = Map.groupBy(nodes, (node) =>
     SINK_STEPS.includes(node.name) ? '' : `${node.span?.start} ${node.span?.end}`,
   )
   const groups = [...clauses.values()].flatMap(splitAtRepartitions)
   const idOf = (node: StepNode) => groups.find((steps) => steps.includes(node))?.[0]?.name ?? ''
-  return groups.map((steps) => {
+  const stages = groups.map((steps) => {
     const id = steps[0]?.name ?? ''
     const inputs = steps.flatMap((step) => [...step.inputs, ...step.reads]).map(idOf)
     return {
@@ -49,6 +48,10 @@ export function findStages({ layout: { nodes } }: Topology, outline: Outline, si
       ...labelOf(steps, outline, sinkName),
     }
   })
+  const usedIds = new Set([stages.at(-1)?.id])
+  for (const usedId of usedIds)
+    for (const input of stages.find(({ id }) => id === usedId)?.inputs ?? []) usedIds.add(input)
+  return stages.filter(({ id }) => usedIds.has(id))
 }
 
 /** Returns the counts of a stage from those of all steps. */

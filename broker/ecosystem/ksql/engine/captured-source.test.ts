@@ -89,6 +89,7 @@ it.each(CAPTURES.map((options, seed) => ({ seed, ...options })))(
       BY_B: 'SELECT b, COUNT(*) AS n FROM t GROUP BY b',
       NAMED: 'SELECT by_b.b, n, v.k FROM by_b LEFT JOIN v ON by_b.b = v.id',
       BOTH_SUMS: 'SELECT sums.k, sums.n, high FROM sums LEFT JOIN extremes ON sums.k = kind',
+      MIXED_KEYS: 'SELECT u.id, n FROM u LEFT JOIN by_b ON u.id = by_b.b',
       COUNTS: 'SELECT n, COUNT(*) AS groups FROM sums GROUP BY n',
     }
     const random = new SeededRandom(seed)
@@ -207,6 +208,46 @@ it.each([
   expect(await tables.rowsOf('R')).toEqual(expected)
 })
 
+it.each(["FORMAT_TIMESTAMP(sold, 'YYYY-MM')", "FORMAT_TIMESTAMP(sold, '%Y')", "TO_CHAR(sold, 'Mon')"])(
+  'refuses the pattern of %s',
+  async (call) => {
+    const { tables } = await captureSales()
+    await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+    expect(await failureOf(tables.run(`CREATE TABLE r AS SELECT id, ${call} AS n FROM sales`))).toContain(
+      'pattern',
+    )
+  },
+)
+
+it.each([
+  [{}, 'a'],
+  [{ connector: 'mariadb' } as const, null],
+])('concatenates NULL as its database does: %o', async (options, expected) => {
+  const { tables, sell } = await captureSales(options)
+  await sell('c', [4, null, 2, 0])
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  await tables.run("CREATE TABLE r AS SELECT id, CONCAT('a', shop) AS n FROM sales WHERE id = 4")
+  expect(await tables.rowsOf('R')).toEqual([[4, expected]])
+})
+
+it('mixes no result with the rows of a dropped one', async () => {
+  const { tables } = await captureSales()
+  await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")
+  const statement = 'CREATE TABLE r AS SELECT id, cents FROM sales WHERE id < '
+  await tables.run(`${statement}3`)
+  await tables.rowsOf('R')
+  await tables.run('DROP TABLE r')
+  expect(await failureOf(tables.run(`${statement}2`))).toContain('Delete the topic')
+  await tables.cluster.deleteTopic('R', [])
+  await tables.run(`${statement}2`)
+  expect(await tables.rowsOf('R')).toEqual([[1, 10]])
+})
+
+it('names CAPTURED for a table that has no row yet', async () => {
+  const statement = "CREATE TABLE t WITH (KAFKA_TOPIC = 'shop.public.t')"
+  expect(await failureOf(new CapturedTables().run(statement))).toContain('CAPTURED = true')
+})
+
 it('stops at groups that MySQL would merge', async () => {
   const { tables, sell } = await captureSales({ connector: 'mariadb' })
   await sell('c', [4, 'A', 2, 0])
@@ -305,6 +346,10 @@ it.each([
   ["DATEDIFF(TIMESTAMP '1970-01-20T23:59', sold)", -1],
   ["TIMESTAMPDIFF(DAY, sold, TIMESTAMP '1970-01-20T00:01')", 0],
   ["LENGTH('é😀')", 2],
+  [
+    "TO_CHAR(sold, 'YYYY-MM-DD hh24:MI') || DATE_FORMAT(DATE '2026-12-31', ' %Y%m')",
+    '1970-01-21 00:00 202612',
+  ],
 ])('computes %s', async (expression, expected) => {
   const { tables } = await captureSales()
   await tables.run("CREATE TABLE sales WITH (KAFKA_TOPIC = 'sale')")

@@ -31,7 +31,7 @@ import { isSameType } from '../types/sql-type.ts'
 import { refuseCapturedTarget } from './captured-source.ts'
 import type { PersistentQuery } from './catalog.ts'
 import { checkReplacement, skipExisting } from './check-existing.ts'
-import { checkWholeTables } from './check-whole-tables.ts'
+import { checkWholeTables, refuseOldResults } from './check-whole-tables.ts'
 import type { QueryDefinition } from './command.ts'
 import { findLongerRetention, withResultRetention } from './result-retention.ts'
 import { completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
@@ -124,6 +124,9 @@ export async function createAsSelect(
       statement.query.from.span,
     )
   const { partitionCount, newTopic } = await resolveTopic(draft, clause, { environment, defaults: fromTopic })
+  const isOwnTopic = kind === 'TABLE' || clause.text('KAFKA_TOPIC') === undefined
+  if (capture !== undefined && existing === undefined && newTopic === null && isOwnTopic)
+    await refuseOldResults(draft.topic, context)
   const topicSettings = topicSettingsOf(newTopic, existing)
   const sink = completeFormats({ ...draft, partitionCount, topicSettings }, clause, properties)
   const plan = planSink(body, sink, { usesTimestampColumn: true })

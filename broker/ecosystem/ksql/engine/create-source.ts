@@ -71,6 +71,15 @@ export async function createSource(
     isDerived: false,
     sql,
   }
+  const hasOnlyTopic =
+    statement.columns.length === 0 &&
+    clause.flag('CAPTURED') === undefined &&
+    (clause.format('VALUE_FORMAT') ?? defaultFormatOf('value', properties)) === undefined
+  if (hasOnlyTopic && (await environment.sampleTopic(topic, 1)).length === 0)
+    throw new KsqlError(
+      `The topic ${topic} does not exist, or has no record that Loupe can read. Check its letter case. If a connector captures a table into it, wait for the first row, or list the columns and add CAPTURED = true. For another topic, list the columns and add VALUE_FORMAT.`,
+      clause.spanOf('KAFKA_TOPIC'),
+    )
   const { partitionCount, newTopic } = await resolveTopic(named, clause, { environment })
   const declared = { ...named, partitionCount, topicSettings: topicSettingsOf(newTopic, existing) }
   // The scale of a decimal comes from the values, so inferred columns need the whole sample.

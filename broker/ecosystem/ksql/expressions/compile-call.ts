@@ -28,6 +28,8 @@ import type { Scope } from './scope.ts'
 import { type Context, constantTerm, convertTerm, guard, locateError, type Term, withSpan } from './term.ts'
 
 const UNITS_MS = { MILLISECONDS: 1, SECONDS: 1_000, MINUTES: 60_000, HOURS: 3_600_000, DAYS: 86_400_000 }
+/** MySQL's functions of these names return NULL if an argument is NULL. ksqlDB's and PostgreSQL's skip that argument. */
+const STRICT_IN_MYSQL = ['CONCAT', 'GREATEST', 'LEAST']
 
 /** An argument. The value of a lambda is a function. */
 interface Argument {
@@ -75,7 +77,9 @@ export function compileScalarCall(call: FunctionCall, context: Context): Term {
     )
   const { type, code, acceptsNull, evaluators } = bindCall(call, found.variants, context)
   const run = untyped(code)
-  const passesNull = acceptsNull && !(call.isStandard && context.scope.followsSql)
+  const { followsSql, followsMysql } = context.scope
+  const isStrict = (call.isStandard && followsSql) || (followsMysql && STRICT_IN_MYSQL.includes(name))
+  const passesNull = acceptsNull && !isStrict
   return {
     type,
     span,

@@ -1,6 +1,6 @@
 /** Common functions of PostgreSQL and MySQL that ksqlDB lacks. Only queries on captured tables have them. Times are in UTC. */
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import { toEpochDay } from '../../../serde/values/calendar.ts'
+import { toDate, toEpochDay } from '../../../serde/values/calendar.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { defineScalars, type ScalarVariant, strict } from './define.ts'
 import { BUILT_IN_FUNCTIONS } from './function-registry.ts'
@@ -57,6 +57,41 @@ const byUnit = (returns: string, units: Units) =>
     }),
   )
 
+/** The usual fields in the patterns of PostgreSQL and of MySQL, each with its range in an ISO 8601 text. */
+const PATTERN_FIELDS = [
+  ['YYYY', '%Y', 0, 4],
+  ['MM', '%m', 5, 7],
+  ['DD', '%d', 8, 10],
+  ['HH24', '%H', 11, 13],
+  ['MI', '%i', 14, 16],
+  ['SS', '%s', 17, 19],
+] as const
+
+const formatWith = (dialect: 0 | 1) =>
+  TIME_TYPES.map(
+    ([type, unitMs]): ScalarVariant => ({
+      parameters: `time ${type}, pattern STRING`,
+      returns: 'STRING',
+      create({ constants: [, pattern] }) {
+        const words = typeof pattern === 'string' ? pattern.match(/HH24|YYYY|MM|DD|MI|SS|%.|./gis) : null
+        const parts = (words ?? ['%']).map((word) => {
+          const field = PATTERN_FIELDS.find(
+            (each) => each[dialect] === (dialect === 0 ? word.toUpperCase() : word),
+          )
+          if (field === undefined && !/^[-/:. _\d]$/.test(word))
+            throw new KsqlError(
+              `The pattern must be a literal of ${PATTERN_FIELDS.map((each) => each[dialect]).join(', ')} and separators. For others, use FORMAT_TIMESTAMP.`,
+            )
+          return (text: string) => (field === undefined ? word : text.slice(field[2], field[3]))
+        })
+        return (value: number) => {
+          const text = toDate(value * unitMs).toISOString()
+          return parts.map((part) => part(text)).join('')
+        }
+      },
+    }),
+  )
+
 const dayOf = (value: number, unitMs: number) => Math.floor((value * unitMs) / DAY_MS)
 const countCharacters = (text: string) => Array.from(text).length
 
@@ -98,6 +133,8 @@ export function createDatabaseFunctions(isMysql: boolean): SqlFunction[] {
           ),
         ),
       ],
+      TO_CHAR: ['Formats a time with a pattern of PostgreSQL.', ...formatWith(0)],
+      DATE_FORMAT: ['Formats a time with a pattern of MySQL.', ...formatWith(1)],
       TIMESTAMPDIFF: [
         'The whole units between two times.',
         strict(

@@ -13,9 +13,24 @@ import { defineScalars, strict } from './define.ts'
 const findPattern = cachePatterns(compileTimePattern)
 const ZONES = ['', ', zone STRING']
 
+/** `%m`, or a week's year or a day of the year beside a month. Java accepts them, with another meaning than a database. */
+const DATABASE_PATTERN = /%[a-zA-Z]|YY[^a-zA-Z]{0,3}M|M[^a-zA-Z]{0,3}(YY|DD)|DD[^a-zA-Z]{0,3}M/
+
+/** Like `strict`, for a function whose second argument is a pattern. */
+const withPattern: typeof strict = (parameters, returns, run) => ({
+  parameters,
+  returns,
+  create({ constants: [, pattern], followsSql }) {
+    if (followsSql && typeof pattern === 'string' && DATABASE_PATTERN.test(pattern))
+      throw new KsqlError(
+        `This function needs a pattern of Java, such as 'yyyy-MM-dd HH:mm:ss', in which '${pattern}' has another meaning.`,
+      )
+    return run
+  },
+})
 const formatTimestamp = (type: string) =>
   ZONES.map((zone) =>
-    strict(
+    withPattern(
       `time ${type}, pattern STRING${zone}`,
       'STRING',
       (timeMs: Int64, pattern: string, id: string = 'UTC') =>
@@ -24,16 +39,19 @@ const formatTimestamp = (type: string) =>
   )
 const parseTimestamp = (type: string) =>
   ZONES.map((zone) =>
-    strict(`text STRING, pattern STRING${zone}`, type, (text: string, pattern: string, id: string = 'UTC') =>
-      findPattern(pattern).parse(text, findTimeZone(id)),
+    withPattern(
+      `text STRING, pattern STRING${zone}`,
+      type,
+      (text: string, pattern: string, id: string = 'UTC') =>
+        findPattern(pattern).parse(text, findTimeZone(id)),
     ),
   )
 const formatDate = (type: string) =>
-  strict(`date ${type}, pattern STRING`, 'STRING', (days: number, pattern: string) =>
+  withPattern(`date ${type}, pattern STRING`, 'STRING', (days: number, pattern: string) =>
     findPartPattern(pattern, 'hasTime').format(days * DAY_MS, UTC),
   )
 const parseDate = (type: string) =>
-  strict('text STRING, pattern STRING', type, (text: string, pattern: string) =>
+  withPattern('text STRING, pattern STRING', type, (text: string, pattern: string) =>
     Math.floor(
       (type === 'DATE' ? findPartPattern(pattern, 'hasTime') : findPattern(pattern)).parse(
         text,

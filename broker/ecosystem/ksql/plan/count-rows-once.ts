@@ -61,7 +61,7 @@ export function countRowsOnce(
         `CREATE TABLE ${quoteName(`${source.name}_TABLE`)} WITH (KAFKA_TOPIC = '${source.topic}'); ` +
         (totals === 'latest'
           ? 'It has the current rows, so use it instead of this result. '
-          : `Then drop this result, and create it again from the table${copyName === undefined ? '' : ` instead of ${quoteName(copyName)}`}. For the totals of each day, use GROUP BY CAST(… AS DATE). `) +
+          : `Then drop this result with DELETE TOPIC, and create it again from the table${copyName === undefined ? '' : `, with the joins and conditions of ${quoteName(copyName)}`}. For the totals of each day, use GROUP BY CAST(… AS DATE). `) +
         `To treat each change as an event, run SET '${COUNT_CHANGES_SETTING}' = 'true'; before the query.`,
       span,
       { code: 'advised' },

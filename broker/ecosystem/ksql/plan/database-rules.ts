@@ -58,7 +58,7 @@ export function checkSpellings(
   // The debugger shows steps with the same span as one.
   const span = { start: options.span.start, end: options.span.start }
   const describe = (values: string) =>
-    `MySQL puts ${values} into one group by default. To merge different letter cases, drop the result and group by LCASE(…).`
+    `MySQL puts ${values} into one group by default. To merge different letter cases, drop the result with DELETE TOPIC, and group by LCASE(…).`
   const check = (input: KStream<Key, Row | null>, name: string, evaluators: readonly Evaluator[] | null) => {
     const definition = { name, key, value }
     return input.process<Key, Row | null>(

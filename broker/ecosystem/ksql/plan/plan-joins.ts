@@ -122,7 +122,15 @@ function planJoin(step: JoinStep, inputs: JoinInputs): Flow {
   const ownKey = compileEvaluator(step.leftKey, scopeOf(left.layout, planning.context))
   const leftKey = planning.context.followsSql ? fitInteger(ownKey, rightKey.type, step) : ownKey
   const { type } = leftKey
-  if (!isSameType(type, rightKey.type)) {
+  // Loupe's own keys of a join of captured tables have the same bytes for an INT and a BIGINT.
+  const mixesIntegers =
+    planning.context.followsSql === true &&
+    left.records.kind === 'TABLE' &&
+    inputs.partitioning === null &&
+    !step.isForeignKey &&
+    step.clause.type !== 'OUTER' &&
+    [type, rightKey.type].every(({ kind }) => kind === 'INTEGER' || kind === 'BIGINT')
+  if (!mixesIntegers && !isSameType(type, rightKey.type)) {
     throw new KsqlError(
       `The sides of the join have the types ${formatType(type)} and ${formatType(rightKey.type)}. CAST one of them.`,
       step.clause.on.span,

@@ -43,7 +43,7 @@ export function describeFailure(error: StreamsError | null | undefined): string 
     return (
       `${error.message.replace(/\.$/, '')}. The query has stopped, because its result would be wrong. ` +
       'To leave out such records, add a WHERE condition with CREATE OR REPLACE. ' +
-      'To change a type, an aggregate function or GROUP BY, drop the result and create it again.'
+      'To change a type, an aggregate function or GROUP BY, drop the result with DELETE TOPIC, and create it again.'
     )
   if (error?.code !== 'not-co-partitioned') return error?.message
   return `${error.message.replace(/\. [^.]+$/, '')}. Process the query again from the beginning, with REPROCESS.`

@@ -182,7 +182,11 @@ function DropDetails({
             <OriginLink
               key={each.topic}
               origin={each}
-              label={origins.length === 1 ? 'Open the record' : `Open in ${each.topic}`}
+              label={
+                origins.length === 1
+                  ? 'Open the record'
+                  : `Open in ${report.stages.find(({ detail }) => detail === each.topic)?.title ?? each.topic}`
+              }
             />
           ))}
         </div>

@@ -101,7 +101,12 @@ export function QueryOverview({ report, actions, period, onPeriodChange }: Query
             topic={stages.at(-1)?.detail ?? ''}
           />
         )}
-        <StatePanel subject={{ queryId: query.id }} stores={stores} stageId={stageId} />
+        <StatePanel
+          subject={{ queryId: query.id }}
+          stores={stores}
+          stageId={stageId}
+          hasFailed={query.state === 'failed'}
+        />
       </div>
     </div>
   )

@@ -29,10 +29,11 @@ interface StatePanelProps {
   readonly stores: readonly StateStore[]
   /** The panel starts with the store of this stage. */
   readonly stageId: string | null
+  readonly hasFailed?: boolean
 }
 
 /** The rows of a store, by key. */
-export function StatePanel({ subject, stores, stageId }: StatePanelProps) {
+export function StatePanel({ subject, stores, stageId, hasFailed }: StatePanelProps) {
   const [choice, setChoice] = useState<{ readonly name: string; readonly stageId: string | null } | null>(
     null,
   )
@@ -54,6 +55,8 @@ export function StatePanel({ subject, stores, stageId }: StatePanelProps) {
       </div>
       {store === undefined ? (
         <EmptyState title="No state">Only tables, aggregations and joins store rows.</EmptyState>
+      ) : hasFailed ? (
+        <EmptyState title="The state is not loaded">The query loads it when it runs again.</EmptyState>
       ) : (
         <StoreRows key={store.name} subject={subject} store={store.name} />
       )}
