@@ -38,8 +38,8 @@ test('finds a node, follows its edges with the keyboard, focuses on it and opens
     'topic:shipments',
   ]
   await expect(async () => {
-    const lefts = await Promise.all(way.map(async (id) => (await node(page, id).boundingBox())?.x ?? 0))
-    expect([...new Set(lefts)].sort((a, b) => a - b)).toEqual(lefts)
+    const tops = await Promise.all(way.map(async (id) => (await node(page, id).boundingBox())?.y ?? 0))
+    expect([...new Set(tops)].sort((a, b) => a - b)).toEqual(tops)
     for (const each of await page.locator('[data-node]').all())
       await expect(each).toBeInViewport({ ratio: 0.99 })
     expect(await page.locator('.flow-map').evaluate((map) => map.scrollWidth - map.clientWidth)).toBe(0)
@@ -49,7 +49,7 @@ test('finds a node, follows its edges with the keyboard, focuses on it and opens
   await expect(node(page, 'topic:orders')).toHaveCount(0)
   await page.keyboard.press('Enter')
   await expect(node(page, 'topic:clicks')).toBeFocused()
-  await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('ArrowDown')
   await expect(details(page).getByRole('heading')).toHaveText('click-analytics')
   await page.keyboard.press('f')
   await expect(page.getByRole('button', { name: 'Focus: click-analytics' })).toBeVisible()

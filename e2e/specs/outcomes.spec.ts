@@ -41,6 +41,8 @@ test('says that an outcome is unknown, and settles it when the cluster answers a
   await owner.admin.deleteTopics(['other.payments'])
   await owner.admin.createTopics([{ name: 'other.payments', partitionCount: 1, replicationFactor: 1 }])
   await page.keyboard.press('Enter')
+  // The message appears before the request has ended, and Escape would then only cancel the request.
+  await expect(dialog).toContainText('1 of 1 topic not deleted')
   await expect(dialog).toContainText('is not the one that Loupe saw before')
   await saveScreenshotVariants(page, 'outcome-replaced')
   await page.keyboard.press('Escape')
@@ -48,6 +50,7 @@ test('says that an outcome is unknown, and settles it when the cluster answers a
   await openDeletion('other.payments')
   link.decide = async (name) => (name === 'DeleteTopics' ? 'cut' : 'pass')
   await page.keyboard.press('Enter')
+  await expect(dialog).toContainText('Outcome unknown for 1 topic')
   await expect(dialog).toContainText('The outcome is unknown.')
   await saveScreenshotVariants(page, 'outcome-dialog')
   await page.keyboard.press('Escape')

@@ -189,7 +189,7 @@ it('names a group without a commit in a partition that a shorter retention empti
   await run('groups reset stuck --topic views:0 --to latest --yes')
   await run('groups reset finished --topic views --to latest --yes')
   const { stderr } = await run('topics alter views --config retention.ms=1 --dry-run')
-  expect(stderr).toContain('stay longer. Some are in a partition that has no committed offset for stuck.')
+  expect(stderr).toContain('remain longer. Some are in a partition that has no committed offset for stuck.')
 })
 
 it('says that a port which closes the connection can require a login', async () => {

@@ -258,7 +258,7 @@ it('notices a topic that lands on a drained broker, before the start and during 
   await expectRun({ state: 'running' })
   await createOnBroker1('late')
   await control('setPace', FAST)
-  expect(await result).toMatchObject({ status: 1, stderr: expect.stringContaining('it got late-0') })
+  expect(await result).toMatchObject({ status: 1, stderr: expect.stringContaining('it received late-0') })
 })
 
 it('gives up a broker that stays down at the second cancel, and then drains it', async () => {

@@ -97,7 +97,13 @@ async function runLine(text: string, shell: UserShell): Promise<void> {
   const preparation = findRule(PREPARATIONS, text)?.[1]
   if (preparation !== undefined) await shell.read(shell.localize(preparation))
   // The demo has a topic of this name with another schema, which would refuse the records.
-  const line = await adapt(shell.localize(text).replace('copy payments payments ', 'copy payments paid '))
+  // After 16:30, the start of that range would be after its end.
+  const line = await adapt(
+    shell
+      .localize(text)
+      .replace('copy payments payments ', 'copy payments paid ')
+      .replace('"2h ago" --to 14:30', '"2d ago" --to 14:30'),
+  )
   const [, readyText, command] = findRule(READY_TEXTS, text) ?? []
   if (readyText === undefined) {
     await shell.read(line, findRule(EXIT_CODES, text)?.[1])
@@ -117,7 +123,11 @@ async function adapt(line: string): Promise<string> {
     const command = line
       .replace(/npm run cluster(?: --(?= ))?/, 'loupe cluster')
       .replaceAll(/port \d+/g, 'port 0')
-      .replace(/ -- .*/, ' -- true')
+      // A check fails without a Kafka client.
+      .replace(
+        / -- .*/,
+        line.includes('--check') ? ` -- sh -c 'kcat -L -b "$KAFKA_BOOTSTRAP_SERVERS"'` : ' -- true',
+      )
       .replace(/loupe \w+/, '$& --port 0')
     return `export LOUPE_HOME="$(mktemp -d "$PWD/home-XXXXXX")"; ${command}`
   }

@@ -15,6 +15,11 @@ export const UPGRADE_STEPS: readonly UpgradeStep[] = [
   { page: 'guides/my-access', example: 'gaps', step: '`gaps`, `warnings`' },
   { page: 'guides/my-access', example: 'extent', step: 'its `extent` is gone' },
   { page: 'guides/my-access', example: 'reason', step: "A gap's `reason` is the `message`" },
+  {
+    page: 'guides/schemas',
+    example: 'loupe schemas check proto/ --schema-registry http://localhost:8081',
+    step: '`schemas check` with a file that has no subject yet',
+  },
   { page: 'guides/assistants', example: 'cut', step: '`notes` or `cut`' },
   {
     page: 'reference/sql',
