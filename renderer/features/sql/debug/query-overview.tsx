@@ -91,7 +91,8 @@ export function QueryOverview({ report, actions, period, onPeriodChange }: Query
         />
         {query.sink !== null && (
           <LiveOutput
-            key={maskingKey}
+            // Processing the query again deletes the topic that the pane reads.
+            key={`${maskingKey} ${report.startedAtMs}`}
             sink={query.sink}
             isWritten={query.state === 'running'}
             shownMessages={[
