@@ -34,6 +34,14 @@ export function withoutVariant(id: ConnectionId): ConnectionId {
   return ConnectionId.parse(id.split('#')[0] || id)
 }
 
+/** Marks a temporary connection whose login is not that of the saved connection with its address. No hash starts with this letter. */
+export const OTHER_LOGIN_MARK = '#x'
+
+/** Returns the id whose samples a connection may show. Those of another login include what this one is not allowed to see. */
+export function toSampledId(id: ConnectionId): ConnectionId {
+  return id.includes(OTHER_LOGIN_MARK) ? id : withoutVariant(id)
+}
+
 /** A broker's node id. */
 export const BrokerId = z.number().int().min(-1).max(2_147_483_647)
 

@@ -9,6 +9,7 @@ import {
   describePartitionHealth,
   findAttentionItems,
   findUnknownDelays,
+  toSilentItemId,
 } from './attention.ts'
 
 const delayOf = (seconds: number, kind: 'estimate' | 'atLeast' = 'estimate') =>
@@ -96,6 +97,14 @@ describe('findAttentionItems', () => {
         ],
       }),
     ).toEqual([])
+  })
+
+  it('lists a group once while its coordinator is silent', () => {
+    const [own] = attentionItemsWith({ groups: [group()] })
+    const items = own === undefined ? [] : [{ ...own, id: toSilentItemId(own.id), title: 'silent' }]
+    expect(attentionItemsWith({ groups: [group()], services: { items } })).toMatchObject([
+      { title: 'silent' },
+    ])
   })
 
   it('returns serious problems first', () => {

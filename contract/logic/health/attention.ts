@@ -88,7 +88,8 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
     ...underReplicated,
     ...services,
     ...ruleItems(otherRules),
-    ...groups,
+    // The last sample of a group is outdated once its coordinator is silent.
+    ...groups.filter(({ id }) => !services.some((item) => item.id === toSilentItemId(id))),
     ...disks,
   ]
   return [...items.filter(({ tone }) => tone === 'bad'), ...items.filter(({ tone }) => tone === 'notice')]
@@ -252,6 +253,11 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs, services }: ClusterFac
 /** Returns the id of the item that reports the verdict on a group. */
 export function toGroupItemId(groupId: string): string {
   return `group-${groupId}`
+}
+
+/** Returns the id of the item that replaces that of a group while its coordinator does not answer. */
+export function toSilentItemId(groupItemId: string): string {
+  return `silent-${groupItemId}`
 }
 
 function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {

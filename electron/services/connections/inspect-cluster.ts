@@ -20,7 +20,7 @@ interface RequestOptions {
  */
 const MAX_CLOCK_SKEW_MS = 5 * SECOND_MS
 
-const NO_TIME = 'The cluster does not report its time to this user'
+const NO_TIME = 'The cluster does not report its time'
 
 /** The resource type BROKER in DescribeConfigs. */
 const BROKER_RESOURCE = 4
@@ -76,7 +76,7 @@ export async function checkClock(
   try {
     // A broker logs an error for each DescribeQuorum that it refuses.
     const operations = await new Rights(client, clock).readClusterOperations(requestOptions.signal)
-    if (operations?.includes('DESCRIBE') === false) return NO_TIME
+    if (operations?.includes('DESCRIBE') === false) return `${NO_TIME} to this user`
     sentAtMs = clock.nowMs()
     const { topics } = await client.send(
       describeQuorum,

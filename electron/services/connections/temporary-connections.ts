@@ -8,7 +8,7 @@ import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contrac
 import { GuardMode, splitConnectUrls } from '#contract/connections'
 import { listServers } from '#contract/logic/connections/list-servers'
 import { findStrictestProfile } from '#contract/logic/connections/strictest-profile'
-import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { ConnectionId, LOCAL_CONNECTION_ID, OTHER_LOGIN_MARK } from '#contract/values'
 import { separateSecrets } from './separate-secrets.ts'
 
 /** The connection that was attached least recently is forgotten first. */
@@ -17,6 +17,7 @@ const MAX_CONNECTIONS = 100
 /** Leaves room for the hash and the mark of an assistant in an id of 64 characters. */
 const MAX_LABEL_CHARACTERS = 52
 const MAX_CONTEXT_CHARACTERS = 24
+const LOGIN_FIELDS = ['protocol', 'username', 'keyStore', 'tokenCommand', 'grantUsername'] as const
 
 interface TemporaryConnection {
   readonly profile: ConnectionProfile
@@ -70,7 +71,13 @@ export class TemporaryConnections {
       .update(JSON.stringify([settings, isScratch, ksqlUrl, ...(isReadOnly ? ['readOnly'] : [])]))
       .digest('hex')
       .slice(0, 8)
-    const id = ConnectionId.parse(`${label}#${hash}`)
+    const hasOtherLogin =
+      !isLocal &&
+      saved !== undefined &&
+      LOGIN_FIELDS.some((name) => saved.security[name] !== settings.security[name])
+    const id = ConnectionId.parse(
+      hasOtherLogin ? label + OTHER_LOGIN_MARK + hash.slice(1) : `${label}#${hash}`,
+    )
     const profile: ConnectionProfile = {
       ...settings,
       id,

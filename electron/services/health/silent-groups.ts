@@ -2,6 +2,7 @@
 import type { Clock } from '#broker/base/clock'
 import { formatFigure, numberOf, withDoubt } from '#contract/figure'
 import type { AttentionItem } from '#contract/health'
+import { toGroupItemId, toSilentItemId } from '#contract/logic/health/attention'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { explainLoggedLag, readLoggedGroups } from '../shared/offsets/logged-groups.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
@@ -28,7 +29,7 @@ export async function findSilentGroups(
         ? ` Other lagging groups with unknown members: ${otherCount}.`
         : ''
     return {
-      id: `silent-${groupId}`,
+      id: toSilentItemId(toGroupItemId(groupId)),
       tone: 'notice',
       title: `${groupId} is behind`,
       reason: `Its lag is ${lag}. Its members are unknown, because its coordinator, broker ${coordinatorId}, does not answer.${others}`,

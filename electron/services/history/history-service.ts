@@ -7,7 +7,7 @@ import { approximate, type Caveat } from '#contract/caveat'
 import { numberOf, unknownFigure } from '#contract/figure'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import { describeUncommitted, maxDelay } from '#contract/logic/health/lag'
-import { type ConnectionId, withoutVariant } from '#contract/values'
+import { type ConnectionId, toSampledId } from '#contract/values'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { Demand } from '../shared/cluster/demand.ts'
@@ -152,7 +152,7 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
   const service: AppServices['history'] = {
     verdicts: async ({ connectionId: viewId, groupId }, { signal }) => {
       // An assistant has a connection of its own, and gets the samples of the app's if that is open.
-      const connectionId = dependencies.peekClient?.(withoutVariant(viewId)) ? withoutVariant(viewId) : viewId
+      const connectionId = dependencies.peekClient?.(toSampledId(viewId)) ? toSampledId(viewId) : viewId
       const client = dependencies.client?.(connectionId)
       assert(client !== undefined, 'verdicts have a client')
       const paceMs = groupId === undefined ? client.roundMs : dependencies.longestIntervalMs?.(connectionId)

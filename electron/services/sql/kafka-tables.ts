@@ -4,7 +4,7 @@ import { advice, incomplete, selectCaveats } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
 import type { TopicSummary } from '#contract/topics'
-import { withoutVariant } from '#contract/values'
+import { toSampledId } from '#contract/values'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { readConfigRows, readGroupOffsetRows, readPartitionRows } from './read-state-rows.ts'
 import type { NameColumn, Rows, TableContext } from './table-context.ts'
@@ -214,7 +214,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
             const { services, connectionId, nowMs } = context
             const { points } = await services.history.group(
               {
-                connectionId: withoutVariant(connectionId),
+                connectionId: toSampledId(connectionId),
                 groupId,
                 partition: null,
                 fromMs: nowMs - HISTORY_WINDOW_MS,
@@ -252,7 +252,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
     },
     readRows: async ({ services, connectionId, nowMs, signal, addCaveat }) => {
       const { rows, stepMs } = await services.metrics.samples(
-        { connectionId: withoutVariant(connectionId), fromMs: nowMs - HISTORY_WINDOW_MS, toMs: nowMs },
+        { connectionId: toSampledId(connectionId), fromMs: nowMs - HISTORY_WINDOW_MS, toMs: nowMs },
         { signal },
       )
       if (stepMs !== null)

@@ -57,6 +57,15 @@ export function GroupsPage() {
   )
   const needsAllRows =
     filter.needsStats || needsAllSummaries(preferences.sort?.columnId, sampledStatsById.size > 0)
+  // The groups of a silent coordinator have no sample. Without their summaries, they would be sorted last, and never become visible.
+  const sortsBySample = needsAllSummaries(preferences.sort?.columnId, false)
+  const neededNames = useMemo(
+    () =>
+      sortsBySample && sampledStatsById.size > 0
+        ? [...new Set([...visibleNames, ...groupIds.filter((groupId) => !sampledStatsById.has(groupId))])]
+        : visibleNames,
+    [sortsBySample, visibleNames, groupIds, sampledStatsById],
+  )
   const {
     statsByName,
     error: statsError,
@@ -64,7 +73,7 @@ export function GroupsPage() {
     isLoadingAll,
     oldestReadAtMs,
     readAll,
-  } = useGroupSummaries({ visibleNames, allNames: groupIds, needsAllRows })
+  } = useGroupSummaries({ visibleNames: neededNames, allNames: groupIds, needsAllRows })
   const allRows = useMemo(
     () =>
       (groups ?? []).map((group) =>

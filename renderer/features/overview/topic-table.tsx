@@ -132,12 +132,17 @@ function findBusiestTopics(
   statsByName: LoadedStatsByName<TopicStats>,
 ): readonly string[] {
   const getStats = (name: string) => statsByName.get(name)?.stats
+  // A silent broker hides the sizes of its topics, but their followers still tell the records.
+  const hasAllSizes = [...statsByName.values()].every(
+    ({ stats }) => stats === undefined || numberOf(stats.size) !== null,
+  )
+  const sizeOf = (name: string) => (hasAllSizes ? (numberOf(getStats(name)?.size) ?? 0) : 0)
   return topics
     .map(({ name }) => name)
     .sort(
       (left, right) =>
         (getStats(right)?.recordsPerSec ?? 0) - (getStats(left)?.recordsPerSec ?? 0) ||
-        (numberOf(getStats(right)?.size) ?? 0) - (numberOf(getStats(left)?.size) ?? 0) ||
+        sizeOf(right) - sizeOf(left) ||
         (numberOf(getStats(right)?.records) ?? 0) - (numberOf(getStats(left)?.records) ?? 0),
     )
     .slice(0, MAX_ROWS)
