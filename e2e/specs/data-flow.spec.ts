@@ -49,7 +49,7 @@ test('finds a node, follows its edges with the keyboard, focuses on it and opens
   await expect(node(page, 'topic:orders')).toHaveCount(0)
   await page.keyboard.press('Enter')
   await expect(node(page, 'topic:clicks')).toBeFocused()
-  await page.keyboard.press('ArrowDown')
+  await page.keyboard.press('ArrowRight')
   await expect(details(page).getByRole('heading')).toHaveText('click-analytics')
   await page.keyboard.press('f')
   await expect(page.getByRole('button', { name: 'Focus: click-analytics' })).toBeVisible()
