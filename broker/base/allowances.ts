@@ -23,6 +23,7 @@ export const MIRROR_ALLOWANCE_LABELS = {
   unchecked: ALLOWANCE_LABELS.unchecked,
   'moved-keys': 'Mirror it although keys change their partition',
   'shared-topics': 'Mirror several sources into one topic',
+  duplicates: 'Mirror it although the target receives its own records again',
 } as const
 
 /** A guarantee that the user gives up for a mirror. */

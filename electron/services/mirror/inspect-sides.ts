@@ -34,7 +34,11 @@ export async function inspectSides(view: MirrorView): Promise<Inspection> {
     target: view.checkedSide('target'),
   }
   const [problems, comparison, ofSchemas] = await Promise.all([
-    findTargetProblems(sides, { topics, targetMetadata: target.metadata }),
+    findTargetProblems(sides, {
+      topics,
+      sourceTopics: source.metadata.topics,
+      targetMetadata: target.metadata,
+    }),
     compareTopics(view, source, target),
     checkSchemaIds(view, source, { isNew: true }),
   ])

@@ -54,6 +54,7 @@ async function checkFlow(flow: CheckedFlow, runtime: Runtime): Promise<MirrorPro
     { names, config, source, target },
     {
       topics: topics.map(({ name, partitions }) => ({ topic: name, partitionCount: partitions.length })),
+      sourceTopics: flow.sourceTopics,
       targetMetadata,
       hasPosition: await readPositions(flow, runtime.signal),
     },

@@ -21,6 +21,8 @@ type Configs = readonly Pick<ConfigDescription, 'name' | 'value'>[]
 export interface TargetCheck {
   /** The topics of the source. */
   readonly topics: readonly { readonly topic: string; readonly partitionCount: number }[]
+  /** All topics of the source, including those that are not mirrored. */
+  readonly sourceTopics: ClusterMetadata['topics']
   readonly targetMetadata: Pick<ClusterMetadata, 'topics'>
   /** True if the mirror has a stored position, so that the partition has passed these checks. */
   readonly hasPosition?: (partition: TopicPartition) => boolean
@@ -59,6 +61,9 @@ export async function findTargetProblems(sides: CheckedSides, check: TargetCheck
       keepsLessThanSource: !copiesConfigs && own !== undefined && keepsLess(before, toRetention(own)),
       replacesValues: after.isCompacted && !startsAtEnd(sides),
     })
+    const failsBack = isFirstCopy && pair.remoteTopic === pair.topic && !startsAtEnd(sides)
+    if (failsBack && names.hasRunInReverse(check.sourceTopics))
+      hazards.ifFilled.push(describeFailback(pair.topic))
     const isCopiedHere = ({ partition }: TopicPartition) =>
       pair.newPartitions.some((each) => each.partition === partition && isOwn(each))
     const allowed = withoutAllowed(config, hazards.ifFilled)
@@ -68,9 +73,11 @@ export async function findTargetProblems(sides: CheckedSides, check: TargetCheck
     const problems = [...hazards.always]
     for (const problem of allowed) {
       const isHarmed = async (partition: FilledPartition) =>
-        (problem.allowance !== 'outdated' ||
-          (isCopiedHere(partition) && (await mayHaveNewerValues(sides, partition)))) &&
-        !(await endsWithCopy(sides, partition))
+        problem.allowance === 'duplicates'
+          ? isCopiedHere(partition)
+          : (problem.allowance !== 'outdated' ||
+              (isCopiedHere(partition) && (await mayHaveNewerValues(sides, partition)))) &&
+            !(await endsWithCopy(sides, partition))
       if (await hasAny(filled, isHarmed)) problems.push(problem)
     }
     return problems
@@ -126,6 +133,14 @@ function listHazards(
       fix: 'Change these configs, or let the mirror copy them.',
     })
   return { always, ifFilled }
+}
+
+function describeFailback(topic: string): MirrorProblem {
+  return {
+    allowance: 'duplicates',
+    text: `A mirror has run in the opposite direction, so ${topic} can receive its own records again.`,
+    fix: 'Use prefixes, mirror into an empty topic, or set auto.offset.reset=latest to copy only the records from now on.',
+  }
 }
 
 function describeUnchecked(remoteTopic: string): MirrorProblem {

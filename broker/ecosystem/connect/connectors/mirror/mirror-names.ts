@@ -103,6 +103,14 @@ export class MirrorNames {
       .map((name) => `${this.sourceAlias} lists no topic named ${name}.`)
   }
 
+  /** True if a mirror in the opposite direction has left its checkpoints or heartbeats on the source. */
+  hasRunInReverse(sourceTopics: TopicNames): boolean {
+    return [
+      [this.targetAlias, 'checkpoints', 'internal'].join(this.#internalSeparator),
+      this.targetAlias + this.#separator + HEARTBEATS_TOPIC,
+    ].some((topic) => sourceTopics.has(topic))
+  }
+
   copiesGroup(groupId: string): boolean {
     return this.#matchesGroup(groupId)
   }

@@ -140,6 +140,7 @@ async function followTopics(
         topics: topics.flatMap(({ name, partitions }) =>
           knownNames.has(name) ? [] : { topic: name, partitionCount: partitions.length },
         ),
+        sourceTopics: sourceMetadata.topics,
         targetMetadata,
         hasPosition: (partition) => copier.hasPosition(partition),
         isOwn,
