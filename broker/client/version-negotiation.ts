@@ -13,7 +13,7 @@ import { throwIfError } from './failures.ts'
 
 const FIRST_REQUESTED_VERSION = 3
 /** Name and version of this client in ApiVersions. A test keeps the version equal to that of the package. */
-export const CLIENT_SOFTWARE = { clientSoftwareName: 'loupe', clientSoftwareVersion: '0.9.0' }
+export const CLIENT_SOFTWARE = { clientSoftwareName: 'loupe', clientSoftwareVersion: '0.10.0' }
 
 /** The supported versions and features of one broker. */
 class BrokerVersions {

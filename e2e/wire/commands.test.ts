@@ -183,7 +183,7 @@ describe('a command', () => {
     (_what, command, flag) => {
       const runCommand = (...args: string[]) =>
         spawnSync(process.execPath, [...command, ...args], { encoding: 'utf8', timeout: RESPONSE_TIMEOUT_MS })
-      expect(runCommand('--version')).toMatchObject({ status: 0, stdout: '0.9.0\n', stderr: '' })
+      expect(runCommand('--version')).toMatchObject({ status: 0, stdout: '0.10.0\n', stderr: '' })
       const help = runCommand('--help')
       expect(help).toMatchObject({ status: 0, stderr: '' })
       expect(help.stdout).toContain(flag)

@@ -10,7 +10,7 @@
   <artifactId>billing</artifactId>
   <version>1</version>
   <properties>
-    <loupe.version>0.9.0</loupe.version>
+    <loupe.version>0.10.0</loupe.version>
     <loupe.platform>linux-x64</loupe.platform>
   </properties>
   <dependencies>
