@@ -377,12 +377,12 @@ it('shows no canary in any query or stream', async () => {
   expect(failures['connect.describe cast']).toContain('[hidden by masking] in iban cannot be cast to int32')
   expectOnly(results, /^(FAILED|INVALID)/, {
     'localCluster.adminPassword': 'not secured',
-    'groups.assignments': 'no member',
+    'groups.assignments': 'not a member',
     'producing.describeSchema': 'not found',
     'metrics.searchMBeans': 'no metrics endpoint',
     'metrics.readMBean': 'no metrics endpoint',
     'ksql.jobs': 'no ksqlDB server',
-    'streamDebug.miss': 'drops',
+    'streamDebug.miss': 'no longer kept',
     'sql.planProduce': 'masked values',
     'acls.matrix': 'no authorizer',
     'acls.checkAccess': 'no authorizer',

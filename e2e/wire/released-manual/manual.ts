@@ -70,7 +70,9 @@ export function describeManual(title: string, defineTests: () => void): void {
 }
 
 export function itKeeps(check: Check, { page, text }: Example, task: () => unknown): void {
-  const isListed = UPGRADE_STEPS.some((each) => each.page === page && each.example === text)
+  const isListed = UPGRADE_STEPS.some(
+    (each) => each.page === page && each.example === text && !(check === 'parses' && each.stillParses),
+  )
   const title = `${page}: ${text.replaceAll(/\s+/g, ' ').slice(0, 150)}`
   if (!isListed)
     it(`${check} ${title}`, async () => {

@@ -7,6 +7,8 @@ interface UpgradeStep {
   readonly example: string
   /** Words that `CHANGELOG.md` or `docs/upgrading.md` must have gained since the release. */
   readonly step: string
+  /** True for a command whose flags are still valid, so that only a run can fail. */
+  readonly stillParses?: true
 }
 
 /** The examples of the released manual that no longer work. */
@@ -19,6 +21,7 @@ export const UPGRADE_STEPS: readonly UpgradeStep[] = [
     page: 'guides/schemas',
     example: 'loupe schemas check proto/ --schema-registry http://localhost:8081',
     step: '`schemas check` with a file that has no subject yet',
+    stillParses: true,
   },
   { page: 'guides/assistants', example: 'cut', step: '`notes` or `cut`' },
   {
