@@ -8,3 +8,6 @@ export const COMPATIBILITY_LEVELS = [
   'FULL',
   'FULL_TRANSITIVE',
 ] as const
+
+/** A compatibility level. The levels without the suffix `_TRANSITIVE` check only the latest version. */
+export type CompatibilityLevel = (typeof COMPATIBILITY_LEVELS)[number]

@@ -1,6 +1,7 @@
 /** Checks a new schema against the existing versions of a subject, according to a compatibility level. */
+
+import type { CompatibilityLevel } from '../../base/compatibility-levels.ts'
 import type { Incompatibility } from './formats/schema-format.ts'
-import type { CompatibilityLevel } from './registry-types.ts'
 
 /** A reason why the new schema is incompatible with one of the existing versions. */
 export interface VersionProblem extends Incompatibility {

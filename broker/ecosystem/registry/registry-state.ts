@@ -1,5 +1,6 @@
 /** The in-memory state of the registry, replayed from the `_schemas` topic. */
 
+import type { CompatibilityLevel } from '../../base/compatibility-levels.ts'
 import {
   DEFAULT_CONTEXT,
   isRetiredSubject,
@@ -8,7 +9,7 @@ import {
 } from '../../registry-client/subject-name.ts'
 import { type RegistryEntry } from './registry-entries.ts'
 import type { RegistryChange } from './registry-record.ts'
-import type { CompatibilityLevel, RegistryConfig, RegistryMode, StoredSchema } from './registry-types.ts'
+import type { RegistryConfig, RegistryMode, StoredSchema } from './registry-types.ts'
 
 const DEFAULT_COMPATIBILITY_LEVEL: CompatibilityLevel = 'BACKWARD'
 /** The settings of this context apply where no others are set. */

@@ -5,9 +5,6 @@ import { COMPATIBILITY_LEVELS } from '../../base/compatibility-levels.ts'
 /** The values of `schemaType`. */
 export const SCHEMA_TYPES = ['AVRO', 'JSON', 'PROTOBUF'] as const
 
-/** A compatibility level. The levels without the suffix `_TRANSITIVE` check only the latest version. */
-export type CompatibilityLevel = (typeof COMPATIBILITY_LEVELS)[number]
-
 /** The modes that a subject or the registry can have. */
 export const MODES = ['READWRITE', 'READONLY', 'READONLY_OVERRIDE', 'IMPORT', 'FORWARD'] as const
 /** The mode of a subject or of the registry. It determines which writes are allowed. */

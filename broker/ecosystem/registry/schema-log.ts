@@ -8,6 +8,7 @@
 import pLimit from 'p-limit'
 import { backoffMs } from '../../base/backoff.ts'
 import { delay } from '../../base/clock.ts'
+import type { CompatibilityLevel } from '../../base/compatibility-levels.ts'
 import type { Logger } from '../../base/logger.ts'
 import { MIB } from '../../base/units.ts'
 import { type CompactedTopicReader, KafkaClient, type KafkaClientOptions } from '../../client/index.ts'
@@ -16,7 +17,6 @@ import type { Acl } from '../../security/acl.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { decodeChange, encodeChange, type RegistryChange } from './registry-record.ts'
 import { RegistryState } from './registry-state.ts'
-import type { CompatibilityLevel } from './registry-types.ts'
 
 /** The topic that stores the schemas. Confluent's registry uses the same name. */
 export const SCHEMAS_TOPIC = '_schemas'

@@ -1,6 +1,7 @@
 /** The counterpart of `hostService()` that runs inside the thread of a service. */
 import { subscribe } from 'node:diagnostics_channel'
 import type { MessagePort } from 'node:worker_threads'
+import type { CompatibilityLevel } from '../../base/compatibility-levels.ts'
 import { createLogger } from '../../base/logger.ts'
 import { fieldsOf } from '../../base/objects.ts'
 import { runWorker } from '../../cluster/run-worker.ts'
@@ -10,7 +11,6 @@ import { createServiceSecurity, type ServiceSecuritySettings } from '../../node/
 import { systemClock } from '../../node/system/system-clock.ts'
 import type { WorkerOptions } from '../connect/worker-options.ts'
 import type { ServerOptions } from '../ksql/server/server-options.ts'
-import type { CompatibilityLevel } from '../registry/registry-types.ts'
 import type { ProxyOptions } from '../rest-proxy/proxy-options.ts'
 import type { OpenService, ServiceContext, ServiceSettings } from '../service.ts'
 

@@ -1,9 +1,9 @@
 /** Checks the old and the new schema of a test case against all seven compatibility levels. */
 import { expect } from 'vitest'
+import type { CompatibilityLevel } from '../../../base/compatibility-levels.ts'
 import { COMPATIBILITY_LEVELS } from '../../../base/compatibility-levels.ts'
 import { checkCompatibility } from '../check-compatibility.ts'
 import type { ParsedSchema, SchemaFormat } from '../formats/schema-format.ts'
-import type { CompatibilityLevel } from '../registry-types.ts'
 
 /** The minimum number of compatibility test cases for each schema type. */
 export const MIN_PAIR_COUNT = 300
