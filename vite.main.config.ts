@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { defineConfig, type Plugin } from 'vite'
+import { defineConfig, minifySync, type Plugin } from 'vite'
 import { entries, externalPackages } from './scripts/entries.ts'
 
 const BROKER_FOLDER = path.join(import.meta.dirname, 'broker', path.sep)
@@ -25,6 +25,24 @@ const decodeWasmNatively: Plugin = {
 const omitMysqlProfiles: Plugin = {
   name: 'omit-mysql-profiles',
   load: { filter: { id: /mysql2.lib.constants.ssl_profiles[.]js$/ }, handler: () => 'module.exports = {}' },
+}
+
+/** The package has a size limit, and nobody reads the lines of a library in a stack trace. Its functions keep their names. */
+const compactLibraries: Plugin = {
+  name: 'compact-libraries',
+  generateBundle({ format }, bundle) {
+    for (const chunk of format === 'es' ? Object.values(bundle) : []) {
+      if (chunk.type !== 'chunk' || chunk.moduleIds.length === 0) continue
+      if (!chunk.moduleIds.every((id) => id.includes('node_modules'))) continue
+      const codegen = { removeWhitespace: true, asciiOnly: true }
+      chunk.code = minifySync(chunk.fileName, chunk.code, {
+        module: true,
+        compress: false,
+        mangle: false,
+        codegen,
+      }).code
+    }
+  },
 }
 
 const DEFERRED_ZOD = path.join(import.meta.dirname, 'electron', 'platform', 'deferred-zod')
@@ -73,7 +91,7 @@ const input = Object.fromEntries(
 
 /** Builds the back end to `dist/main` as ES modules. Native packages are not bundled. */
 export default defineConfig({
-  plugins: [unshareModules, deferSchemas, decodeWasmNatively, omitMysqlProfiles],
+  plugins: [unshareModules, deferSchemas, decodeWasmNatively, omitMysqlProfiles, compactLibraries],
   resolve: {
     alias: [{ find: /^@platformatic\/wasm-utils$/, replacement: '@platformatic/wasm-utils/bundled' }],
   },
