@@ -175,9 +175,6 @@ function selectRangesSql(
 
 function textExpression({ name, type }: SqlColumn): string {
   const column = quoteIdentifier(name)
-  // DuckDB's client drops one byte order mark from the start of a text.
-  if (type === 'VARCHAR')
-    return `if(ascii(${column}) = 65279, chr(65279) || ${column}, ${column}) AS ${column}`
   return `${classifySqlType(type) === 'nested' ? `to_json(${column})` : column}::VARCHAR AS ${column}`
 }
 

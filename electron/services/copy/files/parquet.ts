@@ -81,15 +81,14 @@ export function readParquet(filePath: string): FileRows {
     )
     const warnings = await query(warnOfRoundedColumnsSql(quotePath(filePath)))
     losses.splice(0, losses.length, ...warnings.map(String))
-    // The driver drops a byte order mark at the start of a text, so each text gets a first character.
-    const sql = `SELECT ${columns.map((column) => `'.' || ${column.sql}`).join(', ')} FROM ${table}`
+    const sql = `SELECT ${columns.map((column) => `(${column.sql})::VARCHAR`).join(', ')} FROM ${table}`
     readCount = 0
     for await (const rows of streamTexts(connection, [sql], CHUNK_LIMITS))
       yield rows.map((row) => {
         readCount += 1
         const cells = columns.map(({ name, toCell }, index) => {
           const text = row[index]
-          return [name, typeof text === 'string' ? toCell(text.slice(1)) : null] as const
+          return [name, typeof text === 'string' ? toCell(text) : null] as const
         })
         return { line: readCount, text: null, cells: new Map(cells) }
       })
