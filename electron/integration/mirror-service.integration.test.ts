@@ -290,9 +290,10 @@ it('refuses a loop, and a second copy of a topic', async () => {
     targetAlias: 'east',
   }
   expect(await plan(back)).toContain('error: orders would go round in a loop, because the mirror dr')
-  const failback = 'error: A mirror has run in the opposite direction, so orders can receive its own records'
+  const failback =
+    'error: A mirror has run in the opposite direction, so orders would receive its own records'
   expect(await plan(back)).toContain(failback)
-  expect(await plan({ ...back, settings: 'auto.offset.reset=latest' })).not.toContain(failback)
+  expect(await plan({ ...back, settings: 'consumer.auto.offset.reset=latest' })).not.toContain(failback)
   expect(await plan({ name: 'twin' })).toContain('error: The mirror dr already copies orders')
 })
 

@@ -11,7 +11,7 @@ import type { CheckedSides } from './checked-sides.ts'
 import { type MirrorProblem, withoutAllowed } from './mirror-problem.ts'
 import { CONFIG_SYNC_SETTINGS, readIntervalMs } from './mirror-settings.ts'
 import { planConfigChanges } from './remote-topics.ts'
-import { endsWithCopy, type FilledPartition, mayHaveNewerValues } from './target-contents.ts'
+import { endsWithCopy, type FilledPartition, hasFirstRecord, mayHaveNewerValues } from './target-contents.ts'
 
 const MAX_PARALLEL_TOPICS = 8
 
@@ -74,7 +74,7 @@ export async function findTargetProblems(sides: CheckedSides, check: TargetCheck
     for (const problem of allowed) {
       const isHarmed = async (partition: FilledPartition) =>
         problem.allowance === 'duplicates'
-          ? isCopiedHere(partition)
+          ? isCopiedHere(partition) && (await hasFirstRecord(sides, partition))
           : (problem.allowance !== 'outdated' ||
               (isCopiedHere(partition) && (await mayHaveNewerValues(sides, partition)))) &&
             !(await endsWithCopy(sides, partition))
@@ -138,8 +138,8 @@ function listHazards(
 function describeFailback(topic: string): MirrorProblem {
   return {
     allowance: 'duplicates',
-    text: `A mirror has run in the opposite direction, so ${topic} can receive its own records again.`,
-    fix: 'Use prefixes, mirror into an empty topic, or set auto.offset.reset=latest to copy only the records from now on.',
+    text: `A mirror has run in the opposite direction, so ${topic} would receive its own records again.`,
+    fix: 'Use prefixes, mirror into an empty topic, or set consumer.auto.offset.reset=latest to copy only the records from now on.',
   }
 }
 

@@ -16,37 +16,67 @@ export interface FilledPartition extends TopicPartition {
   readonly usesAppendTime: boolean
 }
 
+/** What identifies a record on both sides. */
+interface Sample {
+  readonly timestampMs: number
+  readonly content: string
+}
+
 /** True if the source also contains the newest record of the target. False if that cannot be read. */
 export async function endsWithCopy(
   { source, target }: CheckedSides,
   filled: FilledPartition,
 ): Promise<boolean> {
   const { remote, usesAppendTime } = filled
-  const last = { timestampMs: -1, key: '', value: '' }
-  const toText = (bytes: Buffer | null) => bytes?.toString('base64') ?? 'null'
+  let last: Sample | undefined
   await target.read([{ ...remote, from: Math.max(remote.from, remote.to - TAIL_OFFSETS) }], (record) => {
-    last.timestampMs = Number(record.timestampMs)
-    last.key = toText(record.key())
-    last.value = toText(record.value())
+    last = toSample(record)
     return true
   })
-  if (last.timestampMs < 0) return false
+  return last !== undefined && contains(source, filled, { ...last, usesAppendTime })
+}
+
+/** True if the target also contains the oldest record of the source. False if that cannot be read. */
+export async function hasFirstRecord(
+  { source, target }: CheckedSides,
+  filled: FilledPartition,
+): Promise<boolean> {
+  const [range] = await source.readRanges([filled])
+  let first: Sample | undefined
+  await source.read(range ? [range] : [], (record) => {
+    first ??= toSample(record)
+    return false
+  })
+  return (
+    first !== undefined &&
+    contains(target, filled.remote, { ...first, usesAppendTime: filled.usesAppendTime })
+  )
+}
+
+async function contains(
+  side: CheckedSides['source'],
+  partition: TopicPartition,
+  { timestampMs, content, usesAppendTime }: Sample & { readonly usesAppendTime: boolean },
+): Promise<boolean> {
+  if (timestampMs < 0) return false
   const [[range], [first]] = await Promise.all([
-    source.readRanges([filled]),
-    source.findOffsets([filled], usesAppendTime ? 0 : last.timestampMs),
+    side.readRanges([partition]),
+    side.findOffsets([partition], usesAppendTime ? 0 : timestampMs),
   ])
   if (!range || !first || first.offset < 0) return false
-  const isOriginal = (record: RecordView) =>
-    (usesAppendTime || Number(record.timestampMs) === last.timestampMs) &&
-    toText(record.key()) === last.key &&
-    toText(record.value()) === last.value
   let isFound = false
   const to = Math.min(range.to, first.offset + MAX_SEARCHED_OFFSETS)
-  await source.read([{ ...range, from: first.offset, to }], (record) => {
-    isFound = isOriginal(record)
+  await side.read([{ ...range, from: first.offset, to }], (record) => {
+    isFound =
+      (usesAppendTime || Number(record.timestampMs) === timestampMs) && toSample(record).content === content
     return !isFound
   })
   return isFound
+}
+
+function toSample(record: RecordView): Sample {
+  const parts = [record.key(), record.value()].map((bytes) => bytes?.toString('base64') ?? '-')
+  return { timestampMs: Number(record.timestampMs), content: parts.join() }
 }
 
 /** False if the source is empty, or if each record of the target is older than the first record of the source. */
