@@ -180,7 +180,16 @@ function javaApplications(name: ToolchainName): Toolchain {
     ...mavenPackages(name),
     build: async (commands) => {
       const sources = fs.readdirSync(sourcePath(name)).filter((file) => file.endsWith('.java'))
-      const args = ['-parameters', '-cp', classPathOf(name), '-d', cachePath(name, 'classes'), ...sources]
+      // Since Java 23, javac runs annotation processors, such as Micronaut's, only on request.
+      const args = [
+        '-parameters',
+        '-proc:full',
+        '-cp',
+        classPathOf(name),
+        '-d',
+        cachePath(name, 'classes'),
+        ...sources,
+      ]
       await commands.run({ file: 'javac', args, folder: sourcePath(name) })
     },
   }
