@@ -129,7 +129,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
                 ]
               : []),
           ],
-          isComplete: outcome.isAtEnd,
+          isComplete: outcome.isAtEnd && !isCut,
           ...(nextCursor !== null && { nextCursor }),
           records: page.records.map((record) => toTextRecord(record, LISTED_CHARACTERS)),
         }
