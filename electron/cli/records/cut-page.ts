@@ -17,7 +17,7 @@ interface Page {
 export function cutPage(
   rows: readonly WholeRecord[],
   { rest, gapsFromMs }: Pick<Extract<ReadEvent, { type: 'done' }>, 'rest' | 'gapsFromMs'>,
-  { order, limit }: Pick<ScanInput, 'order' | 'limit'>,
+  { order, limit, ranges }: Pick<ScanInput, 'order' | 'limit' | 'ranges'>,
 ): Page {
   const sorted = toScanOrder(rows, order, Date.now())
   const records = sorted.slice(0, limit)
@@ -34,7 +34,7 @@ export function cutPage(
   const message = `This list may have gaps: matches that were not examined may belong ${place}. To get them, repeat the call with nextCursor as cursor. Do not continue from the last record.`
   return {
     records,
-    rest: addRows(rest, sorted.slice(limit), order),
+    rest: addRows(rest, sorted.slice(limit), order).flatMap((range) => clip(range, ranges)),
     caveats: index < 0 ? [] : [incomplete('limited', message)],
   }
 }
@@ -56,4 +56,12 @@ function addRows(
     ]
   }
   return ranges
+}
+
+/** Earlier pages have covered the offsets between the ranges of a continued search. */
+function clip(range: ScanRange, searched: ScanInput['ranges']): ScanRange[] {
+  if (!searched) return [range]
+  return searched
+    .filter(({ partition, from, to }) => partition === range.partition && from < range.to && to > range.from)
+    .map(({ from, to }) => ({ ...range, from: Math.max(from, range.from), to: Math.min(to, range.to) }))
 }
