@@ -126,7 +126,9 @@ async function adapt(line: string): Promise<string> {
       // A check fails without a Kafka client.
       .replace(
         / -- .*/,
-        line.includes('--check') ? ` -- sh -c 'kcat -L -b "$KAFKA_BOOTSTRAP_SERVERS"'` : ' -- true',
+        line.includes('--check')
+          ? ` -- sh -c 'kcat -C -e -t orders -b "$KAFKA_BOOTSTRAP_SERVERS"'`
+          : ' -- true',
       )
       .replace(/loupe \w+/, '$& --port 0')
     return `export LOUPE_HOME="$(mktemp -d "$PWD/home-XXXXXX")"; ${command}`
