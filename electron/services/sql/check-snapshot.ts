@@ -3,17 +3,10 @@
  * so the newest batch of each partition must still be there. `kept-partition.ts` makes the same check for kept batches.
  */
 import type { OffsetRange } from '#broker'
-import { KIB } from '#broker/base/units'
-import { isBatchAt, isLookedUpByTime } from '../shared/fetching/kept-partition.ts'
+import { isBatchAt, isLookedUpByTime, MAX_COMPARED_BYTES } from '../shared/fetching/kept-partition.ts'
 import type { TopicReadContext } from './plan-scan.ts'
 import { MAX_FAILURE_MS, readRanges } from './read-ranges.ts'
 import type { Snapshot } from './snapshot-store.ts'
-
-/**
- * The newest batches are fetched again up to this size, and only the others are looked up by their timestamps. A lookup cannot
- * tell other records with the same timestamps, such as those of a test that runs again after a restore.
- */
-const MAX_COMPARED_BYTES = 256 * KIB
 
 /** Returns true if the log still has the records of the snapshot, apart from those before its start. */
 export async function isSnapshotCurrent(

@@ -18,8 +18,15 @@ import type { GatheredLookups } from './gathered-lookups.ts'
 
 /** A larger batch is looked up by its timestamp, which needs no transfer. */
 const MAX_REFETCHED_BYTES = 4 * KIB
+/**
+ * One read also fetches larger batches again, up to this size in all. A lookup cannot tell other records with the same
+ * timestamps, such as those of a test that runs again after a restore.
+ */
+export const MAX_COMPARED_BYTES = 256 * KIB
 
 interface CheckOptions {
+  /** True to fetch the batch again, whatever its size. */
+  readonly isCompared?: boolean
   readonly lookups: Pick<GatheredLookups, 'listOffsets'>
   readonly send: FetchPipeline['fetch']
   /** Names the partition, its leader and the limits. */
@@ -48,7 +55,7 @@ export function isBatchAt(batch: BatchPlace, found: OffsetResult): boolean {
 /** Returns the leader's response if the log still has this batch. @throws KafkaError. */
 export async function confirmNewestBatch(
   newest: BatchHeader,
-  { lookups, send, base }: CheckOptions,
+  { lookups, send, base, isCompared }: CheckOptions,
 ): Promise<FetchedPartition | 'outdated' | 'throttled'> {
   const { target, signal, timeoutMs } = base
   const fetchAt = async (fetchOffset: number, maxBytes: number) => {
@@ -62,7 +69,7 @@ export async function confirmNewestBatch(
     if (response === null) return 'throttled'
     return response.error === null && response.lastStableOffset > newest.lastOffset ? response : 'outdated'
   }
-  if (isLookedUpByTime(newest)) {
+  if (!isCompared && isLookedUpByTime(newest)) {
     const { topic, partition } = target
     const [response, [found]] = await Promise.all([
       fetchAt(newest.lastOffset + 1, 1),

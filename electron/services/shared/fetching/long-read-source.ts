@@ -21,7 +21,7 @@ import type { KeptPlace } from './batch-store.ts'
 import { FetchPipeline, type FetchTarget, type PartitionFetch } from './fetch-pipeline.ts'
 import { FetchSizes, ONE_BATCH } from './fetch-sizes.ts'
 import { GatheredLookups, type LookupClient } from './gathered-lookups.ts'
-import { confirmNewestBatch } from './kept-partition.ts'
+import { confirmNewestBatch, MAX_COMPARED_BYTES } from './kept-partition.ts'
 import { LinkShare, RemoteLinks, SHARED_LINK_BYTES } from './link-share.ts'
 import { connectToStore, type StoreAddress, type StoreCall } from './store-channel.ts'
 
@@ -94,6 +94,7 @@ export class LongReadSource implements RecordSource {
   readonly #store: { readonly call: StoreCall; readonly scopeId: string } | null
   /** By partition. */
   readonly #checks = new Map<number, Check>()
+  #comparedBytes = 0
   #policy: { readonly isNeverCompacted: Promise<boolean>; readonly askedAtMs: number } | null = null
   /** They wait until the read has fetched `MIN_KEPT_BYTES`. */
   #newRuns: { readonly check: Check; readonly run: BatchRun }[] = []
@@ -232,8 +233,15 @@ export class LongReadSource implements RecordSource {
     const check: Check = { place, checkedAtMs, log: null, keepsFrom: 0 }
     const newest = await call('findNewest', place)
     if (newest !== null) {
+      const isCompared = this.#comparedBytes + newest.sizeBytes <= MAX_COMPARED_BYTES
+      if (isCompared) this.#comparedBytes += newest.sizeBytes
       const [response, isNeverCompacted] = await Promise.all([
-        confirmNewestBatch(newest, { lookups: this.#parts.lookups, send: this.#fetch, base: fetch }),
+        confirmNewestBatch(newest, {
+          lookups: this.#parts.lookups,
+          send: this.#fetch,
+          base: fetch,
+          isCompared,
+        }),
         this.#isNeverCompacted(fetch),
       ])
       if (response === 'throttled') return response
