@@ -80,11 +80,9 @@ describe('a cluster that advertises an older release', () => {
     expect(await fixture.call(createTopics, { topics: [topic] }, oldest)).toMatchObject({
       topics: [{ errorCode: 0 }],
     })
-    await fixture.produce(
-      'old',
-      { records: [{ timestampMs: Date.now(), key: null, value: null }] },
-      { version: 3 },
-    )
+    // The controller can answer before the broker knows the topic.
+    const batch = { records: [{ timestampMs: Date.now(), key: null, value: null }] }
+    await fixture.until(async () => (await fixture.produce('old', batch, { version: 3 })).errorCode === 0)
     const partitions = [{ partitionIndex: 0, timestamp: -1 }]
     expect(
       await fixture.call(listOffsets, { replicaId: -1, topics: [{ name: 'old', partitions }] }, oldest),
