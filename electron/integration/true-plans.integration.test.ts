@@ -181,7 +181,7 @@ it('a plan predicts the refusal of an invalid first version, and of a read-only 
   await register('frozen', 'a')
   await put('mode/frozen', { mode: 'READONLY' })
   for (const change of [toDeletion('frozen'), toRegistration('frozen', toAvro('b'))])
-    expect((await preview(change))?.problem).toContain('mode READONLY')
+    expect((await preview(change))?.problem).toContain('READONLY mode')
 })
 
 it('exports and copies name the settings of a context, and of a subject without a version', async () => {
