@@ -68,7 +68,14 @@ test('creates a stream from a topic, and counts the records that do not decode',
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(page.getByRole('treeitem', { name: 'ORDERS_DEAD_LETTERS' })).toBeVisible()
   await saveScreenshotVariants(page, 'streaming-declared')
-  await type(page, 'SELECT * FROM orders_dead_letters EMIT CHANGES;')
+  // The demo cuts a random share of its letters short, so the inferred stream can read them as text.
+  await type(
+    page,
+    "CREATE STREAM letters (orderId BIGINT) WITH (KAFKA_TOPIC = 'orders.dead-letters', VALUE_FORMAT = 'JSON');",
+  )
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(page.getByRole('treeitem', { name: 'LETTERS', exact: true })).toBeVisible()
+  await type(page, 'SELECT * FROM letters EMIT CHANGES;')
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(page.getByRole('link', { name: 'Show the record' })).toBeVisible()
   await saveScreenshotVariants(page, 'streaming-errors')
