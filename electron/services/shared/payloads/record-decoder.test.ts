@@ -9,11 +9,7 @@ import { SchemaDecoders } from './schema-decoders.ts'
 
 const fromHex = (hex: string) => Buffer.from(hex, 'hex')
 
-async function decode(
-  formats: Partial<TopicFormats>,
-  [key, value = Buffer.alloc(0)]: readonly [Buffer, Buffer?],
-  schemas: SchemaDecoders | null = null,
-) {
+function toRecord(key: Buffer, value: Buffer) {
   const bytes = Buffer.concat([key, value])
   const end = bytes.length
   const positions = {
@@ -24,7 +20,15 @@ async function decode(
     headersStart: end,
     end,
   }
-  const record = Object.assign(new RecordView(), { bytes, ...positions })
+  return Object.assign(new RecordView(), { bytes, ...positions })
+}
+
+async function decode(
+  formats: Partial<TopicFormats>,
+  [key, value = Buffer.alloc(0)]: readonly [Buffer, Buffer?],
+  schemas: SchemaDecoders | null = null,
+) {
+  const record = toRecord(key, value)
   const decoder = new RecordDecoder({ ...AUTOMATIC_FORMATS, ...formats }, schemas)
   for (let id = decoder.prepare(record); id !== null; id = decoder.prepare(record)) await schemas?.load(id)
   return { key: decoder.decode('key'), value: decoder.decode('value') }
@@ -108,6 +112,14 @@ describe('the envelope of Connect', () => {
     // The second envelope takes the shortcut for a known schema.
     expect(await decode({}, [bytes, bytes])).toMatchObject({ key: decoded, value: decoded })
     expect((await decode({ value: 'text' }, [bytes, bytes])).value).toBeNull()
+  })
+
+  it('is not decoded to tell that it has no byte marks', () => {
+    const decoder = new RecordDecoder(AUTOMATIC_FORMATS, null)
+    decoder.prepare(toRecord(Buffer.from('1'), Buffer.from(`{"schema":${schema},"payload":{"at":1}}`)))
+    expect(decoder.mayHaveByteMarks('value')).toBe(false)
+    expect(decoder.isDecoded('value')).toBe(false)
+    expect(decoder.decode('value')).toMatchObject({ format: 'connect' })
   })
 })
 

@@ -174,6 +174,8 @@ export class RecordDecoder {
 
   /** True if the text of the current key or value can have the marks of `byte-marks.ts`. */
   mayHaveByteMarks(part: PayloadPart): boolean {
+    // An envelope has no marks, and decoding all of it to find that out would undo the gain of selecting its fields.
+    if (this.envelopeOf(part) !== null) return false
     const codec = this.codecOf(part)?.codec
     return (codec === undefined ? this.decode(part)?.declaredNames : codec.bytesNotation) !== undefined
   }
