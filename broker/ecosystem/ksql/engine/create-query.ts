@@ -33,6 +33,7 @@ import type { PersistentQuery } from './catalog.ts'
 import { checkReplacement, skipExisting } from './check-existing.ts'
 import { checkWholeTables, refuseOldResults } from './check-whole-tables.ts'
 import type { QueryDefinition } from './command.ts'
+import { refuseInsertedChanges } from './inserted-changes.ts'
 import { findLongerRetention, withResultRetention } from './result-retention.ts'
 import { completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
 import { resolveTopic, topicSettingsOf } from './source-topic.ts'
@@ -150,6 +151,7 @@ export async function createAsSelect(
       ...(previous && { [REPARTITION_SETTING]: previous.properties[REPARTITION_SETTING] }),
     },
   }
+  refuseInsertedChanges({ ...query, analyzed: body.analyzed }, catalog, statement.query.span)
   return {
     message: `Created query with ID ${id}${describeGracePeriod(body.analyzed)}`,
     changes: [
@@ -201,6 +203,7 @@ export async function insertSelect(statement: InsertSelect, context: StatementCo
     sources: sourceNamesOf(body),
     properties,
   }
+  refuseInsertedChanges({ ...query, analyzed: body.analyzed }, catalog, statement.query.span)
   const configs = await findLongerRetention({ plan, sink }, context.environment)
   const notice =
     configs === null

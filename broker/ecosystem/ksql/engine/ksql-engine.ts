@@ -14,6 +14,7 @@ import type {
   StatementOf,
 } from '../language/ast.ts'
 import { quoteName } from '../language/suggest-name.ts'
+import { analyzeQuery } from '../plan/analyze-query.ts'
 import type { DataSource } from '../plan/data-source.ts'
 import type { PlanContext, Properties } from '../plan/plan-context.ts'
 import { analyzePullQuery, planTablePull, type TablePullPlan } from '../plan/plan-pull-query.ts'
@@ -31,6 +32,7 @@ import {
 import { createAsSelect, insertSelect, planStoredQuery, type QueryEffect } from './create-query.ts'
 import { alterSource, createSource } from './create-source.ts'
 import type { EngineEnvironment } from './engine-environment.ts'
+import { refuseInsertedChanges } from './inserted-changes.ts'
 import { reprocessQuery } from './reprocess-query.ts'
 import { withResultRetention } from './result-retention.ts'
 import { createRecord, evaluateValues, type RowValues, writableColumnsOf } from './row-values.ts'
@@ -138,6 +140,10 @@ export class KsqlEngine {
     { properties = {}, onRow }: { readonly properties?: Properties; readonly onRow: RowListener },
   ): TopologyPlan | TablePullPlan {
     const context = this.planContext(properties)
+    if (query.emit !== null && query.groupBy !== null) {
+      const analyzed = analyzeQuery(query, context, { isPersistent: false })
+      refuseInsertedChanges({ analyzed, properties }, this.#catalog, query.span)
+    }
     if (query.emit !== null) return planTransientQuery(query, context, { onRow })
     const analyzed = analyzePullQuery(query, context)
     const [{ source, span }] = analyzed.names.sources

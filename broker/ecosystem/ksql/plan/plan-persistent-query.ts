@@ -13,6 +13,7 @@ import {
   type SqlField,
   type SqlType,
 } from '../types/sql-type.ts'
+import type { AnalyzedQuery } from './analyze-query.ts'
 import {
   columnsOf,
   type DataSource,
@@ -47,6 +48,8 @@ import { compileTimestampColumn } from './timestamp-column.ts'
 export interface PersistentPlan {
   readonly topology: Topology
   readonly outline: Outline
+  /** Absent for a SOURCE TABLE. */
+  readonly analyzed?: AnalyzedQuery
   readonly stopRules: StopRules
   /** How long after its own time a result can be written, because it waits for a window to close. */
   readonly resultDelayMs: number
@@ -161,6 +164,7 @@ export function planSink(
   return {
     topology: planning.builder.build(),
     outline: outlineOf(body),
+    analyzed,
     stopRules: stopRulesOf(analyzed, context.properties),
     resultDelayMs: resultDelayMsOf(body),
     view,
