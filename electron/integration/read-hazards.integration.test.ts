@@ -1,6 +1,6 @@
 /**
  * Every reader meets every hazard. It gives all committed records that existed when it was asked, or says why not.
- * A proxy holds back the reader's first fetch while the topic changes, so the change falls between its plan and its read.
+ * A proxy holds back the reader's first fetch of the topic while it changes, so the change falls between the plan and the read.
  */
 
 import path from 'node:path'
@@ -27,7 +27,7 @@ let kafka: KafkaClient
 let proxy: CountingProxy
 let app: Surfaces
 let connectionId: ConnectionId
-let beforeFetch: (() => Promise<unknown>) | null = null
+let hazard: { readonly topicId: Buffer; readonly change: () => Promise<unknown> } | null = null
 let pendingChange: Promise<unknown> | undefined
 
 beforeAll(async () => {
@@ -41,10 +41,12 @@ beforeAll(async () => {
     (each) => each.stop(),
   )
   kafka = resources.adopt(createTestClient(cluster.listeners['OPEN'] ?? ''), (each) => each.close())
-  const hold = (api: string) => {
+  const hold = (api: string, request: Buffer) => {
     if (api !== 'Fetch') return undefined
-    if (beforeFetch !== null) pendingChange = beforeFetch()
-    beforeFetch = null
+    if (hazard !== null && request.includes(hazard.topicId)) {
+      pendingChange = hazard.change()
+      hazard = null
+    }
     return pendingChange
   }
   proxy = resources.adopt(await startCountingProxy(cluster.bootstrap, { hold }), (each) => each.close())
@@ -158,6 +160,12 @@ async function writeTopic(topic: string, count = RECORD_COUNT): Promise<void> {
   await producer.close()
 }
 
+/** A fetch of another topic does not count, because a copy reads its target while it still plans its source. */
+async function beforeFetch(topic: string, change: () => Promise<unknown>): Promise<void> {
+  const { topics } = await kafka.metadata({ topics: [topic], fresh: true })
+  hazard = { topicId: Buffer.from(topics.get(topic)?.topicId ?? expect.fail('no id'), 'base64url'), change }
+}
+
 /** Returns what a reader says, whether it gives a result or fails. */
 async function ask(reader: string, topic: string) {
   try {
@@ -182,7 +190,7 @@ describe('without a hazard', () => {
 it.each(names)('%s reports what retention deletes during the read', async (reader) => {
   const topic = toName('trimmed', reader)
   await writeTopic(topic)
-  beforeFetch = () => kafka.admin.deleteRecords(topic, [{ partition: 0, offset: 3 }])
+  await beforeFetch(topic, () => kafka.admin.deleteRecords(topic, [{ partition: 0, offset: 3 }]))
   const { count, said } = await ask(reader, topic)
   expect(said).toMatch(/deleted up to \d records? of trimmed|were deleted/)
   expect([null, RECORD_COUNT - 3]).toContain(count)
@@ -191,10 +199,10 @@ it.each(names)('%s reports what retention deletes during the read', async (reade
 it.each(names)('%s does not continue in a topic that was created again', async (reader) => {
   const topic = toName('replaced', reader)
   await writeTopic(topic)
-  beforeFetch = async () => {
+  await beforeFetch(topic, async () => {
     await kafka.admin.deleteTopics([topic])
     await writeTopic(topic, 2 * RECORD_COUNT)
-  }
+  })
   const { count, said } = await ask(reader, topic)
   expect(said).toMatch(/was deleted/)
   expect([null, 0]).toContain(count)

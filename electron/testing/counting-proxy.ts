@@ -25,7 +25,7 @@ interface ProxyOptions {
   readonly delayMs?: number
   readonly findsRefusals?: boolean
   /** A request waits for the result before it goes to the broker. */
-  readonly hold?: (api: string) => Promise<unknown> | undefined
+  readonly hold?: (api: string, request: Buffer) => Promise<unknown> | undefined
   /** Returns the frame that the client gets instead of `response`, or null to close all sockets. */
   readonly intercept?: (exchange: { api: string; request: Buffer; response: Buffer }) => Buffer | null
 }
@@ -60,7 +60,7 @@ export async function startCountingProxy(bootstrap: string, options: ProxyOption
       const exchange = { api, sizeBytes: request.length, depth, isAnswered: false, isRefused: false }
       exchanges.push(exchange)
       unanswered.set(request.readInt32BE(8), { request, exchange, period: exchanges })
-      if (options.hold !== undefined) toBroker(() => options.hold?.(api))
+      if (options.hold !== undefined) toBroker(() => options.hold?.(api, request))
       toBroker(() => broker.write(request))
     })
     readFrames(broker, (response) => {
