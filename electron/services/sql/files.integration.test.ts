@@ -194,8 +194,8 @@ it('names the cause when a file or a conversion fails', async () => {
   await expect(query('id;price\n1;1.250', "SELECT max(price) FROM 'a.csv'")).rejects.toThrow('price::DOUBLE')
 })
 
-it.each(CsvForm.options)('exports CSV in the %s form, and reads it back unchanged', async (csvForm) => {
-  const { runId, rows, columns } = await app.run(
+it.each(CsvForm.options)('exports CSV in the %s form, and reads what the file says', async (csvForm) => {
+  const { runId, rows } = await app.run(
     `FROM (VALUES ('=1+2', -5::BIGINT), ('+4930123', NULL), (' a;"b"', 1), ('', 2), (NULL, 3), (e'x\\r\\ny', 4)) t("@text", n)`,
   )
   const file = `${csvForm}.csv`
@@ -204,7 +204,16 @@ it.each(CsvForm.options)('exports CSV in the %s form, and reads it back unchange
   expect(fs.readFileSync(filePath, 'utf8')).toContain(
     `${prefix}@text,n\n${prefix}=1+2,-5\n${prefix}+4930123,\n`,
   )
-  expect(await app.run(`FROM '${file}'`)).toMatchObject({ rows, columns })
+  expect(await app.run(`FROM '${file}'`)).toMatchObject({
+    columns: [{ name: `${prefix}@text` }, { name: 'n' }],
+    rows: rows.map(([text, n], index) => [index < 2 ? `${prefix}${text}` : text, n]),
+  })
+})
+
+it.each(["'a.csv'"])('restores the text of exported records in %s', async (table) => {
+  const original = `"{""value"":{""base64"":""${btoa("'=3")}""}}"`
+  const content = `offset,value,keyEncoding,valueEncoding,original\n0,'=1,,,\n1,''=2,,,\n2,'=3,,,${original}\n`
+  expect((await query(content, `SELECT value FROM ${table}`)).rows).toEqual([['=1'], ["'=2"], ["'=3"]])
 })
 
 it('reads back a single column whose values contain separators', async () => {

@@ -14,7 +14,6 @@ import {
   mayHaveSpelling,
   type Spelling,
 } from '#contract/logic/text/column-spelling'
-import { restoreCsvText } from '#contract/logic/text/csv-text'
 import { createSecondTableCheck } from '#contract/logic/text/second-table'
 import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#contract/logic/text/table-header'
 import {
@@ -27,6 +26,7 @@ import {
   type TextTable,
 } from '#contract/logic/text/text-table'
 import { CsvColumn } from './csv-column.ts'
+import { restoreExportedText } from './exported-text.ts'
 import type { LoadedTable } from './load-topic.ts'
 
 /** The copy is written in pieces of this size. Between two pieces, the query can be cancelled. */
@@ -90,8 +90,12 @@ export async function loadCsv(
       : null,
     ...copy.describeChanges(),
   ]
+  const items = types.map(({ name, expression }) => {
+    const column = quoteIdentifier(name)
+    return `${(expression === column && restoreExportedText(name, names)) || expression} AS ${column}`
+  })
   return {
-    select: `SELECT ${types.map(({ name, expression }) => `${expression} AS ${quoteIdentifier(name)}`).join(', ')} FROM ${source}`,
+    select: `SELECT ${items.join(', ')} FROM ${source}`,
     columnNames,
     files: [copyFile],
     caveats: [
@@ -186,9 +190,7 @@ class TableCopy {
       if (text === null) return ''
       const cell = this.#spellings[index]?.toPlain(text) ?? text
       if (cell !== '') column.add(cell)
-      const value = restoreCsvText(cell)
-      if (value !== cell) this.#count('The apostrophe that keeps text from being a formula was removed', row)
-      return `"${value.includes('"') ? value.replaceAll('"', '""') : value}"`
+      return `"${cell.includes('"') ? cell.replaceAll('"', '""') : cell}"`
     })
     const line = `${cells.join(',')}\n`
     this.maxLineBytes = Math.max(this.maxLineBytes, line.length * 3)
@@ -213,8 +215,7 @@ class TableCopy {
 function uniqueNames(header: TableRow['cells']): string[] {
   const usedNames = new Set<string>()
   return header.map((cell, index) => {
-    const baseName =
-      restoreCsvText(cell ?? '') || `column${String(index).padStart(String(header.length - 1).length, '0')}`
+    const baseName = cell || `column${String(index).padStart(String(header.length - 1).length, '0')}`
     let name = baseName
     for (let suffix = 1; usedNames.has(name.toLowerCase()); suffix += 1) name = `${baseName}_${suffix}`
     usedNames.add(name.toLowerCase())
