@@ -174,15 +174,46 @@ it.each(['03/04/2024 10:00', '3/4/2024\n3/4/2024 1:05:09 PM', '03-04-24 10:00:01
   },
 )
 
-it('says when DuckDB guesses the types', async () => {
-  const notesOf = async (table: string) => (await query('n\n1\n', `FROM ${table}`)).notes
-  for (const table of ["read_csv('a.csv', header = true)", "'a*.csv'"])
-    expect(await notesOf(table)).toEqual([expect.stringContaining('DuckDB guessed')])
-  for (const table of ["read_csv('a.csv') t", "read_csv('a.csv', all_varchar = true)"])
-    expect(await notesOf(table)).toEqual([])
-  expect(
-    (await query('{"d":"03-04-24","n":89490200001234567891}', "FROM 'a.json'", 'a.json')).notes,
-  ).toHaveLength(2)
+it.each([
+  ['1', '1.5', 'DOUBLE', '1.5'],
+  ['1', '007', 'VARCHAR', '007'],
+  ['1', ' 9223372036854775807', 'BIGINT', '9223372036854775807'],
+  ['1.5', '89490200001234567891', 'DECIMAL(38,1)', '89490200001234567891.0'],
+  ['03/04/24', '05/06/24', 'VARCHAR', '05/06/24'],
+  ['03/04/2024', '11/22/2024', 'DATE', '2024-11-22'],
+  ['2024-01-01', '2024-01-01 10:00:00', 'TIMESTAMP', '2024-01-01 10:00:00'],
+  ['2024-01-01 10:00:00', '2024-01-01 10:00:00+02', 'TIMESTAMP WITH TIME ZONE', '2024-01-01 08:00:00+00'],
+  ['2024-01-01 10:00:00', '2024-01-01 10:00:00.123456789', 'VARCHAR', '2024-01-01 10:00:00.123456789'],
+])('keeps a late value when DuckDB reads %s and then %s', async (first, last, type, value) => {
+  const content = `k,v\n${`1,${first}\n`.repeat(25_000)}2,${last}\n`
+  expect(await query(content, "SELECT a.v FROM 'a*.csv' a WHERE k = 2")).toMatchObject({
+    columns: [{ type }],
+    rows: [[value]],
+  })
+})
+
+it.each([
+  ["SELECT max(n) FROM read_csv('a.csv', header = true) t(k, n)", '1.5'],
+  ["SELECT max(t).v FROM read_csv(['a.csv']) t", '1.5'],
+  ["SELECT max(v) FROM read_csv(['other.csv', 'a.csv']) WHERE filename LIKE '%a.csv'", '1.5'],
+  ["SELECT max(v) FROM read_csv(['other.csv', 'a.csv'], union_by_name = true)", '1.5'],
+  ["SELECT max(v) FROM read_csv('a.csv', sample_size = 10)", '2'],
+])('chooses the types of %s', async (text, value) => {
+  fs.writeFileSync(path.join(filesFolder, 'other.csv'), 'k,v\n1,1\n')
+  expect(await query(`k,v\n${'1,1\n'.repeat(25_000)}1,1.5\n`, text)).toMatchObject({
+    rows: [[value]],
+    notes: [],
+  })
+})
+
+it('follows the formats that a call sets', async () => {
+  const text = "FROM read_csv('a.csv', delim = ';', decimal_separator = ',', dateformat = '%m/%d/%Y')"
+  expect((await query('n;d\n1,250;03/04/2024\n', text)).rows).toEqual([['1.25', '2024-03-04']])
+})
+
+it('chooses the types of a file above 64 MiB from all rows', async () => {
+  const content = zlib.gzipSync(`n,s\n${`1,${'x'.repeat(1_000)}\n`.repeat(68_000)}1.5,x\n`, { level: 1 })
+  expect((await query(content, "SELECT sum(n) FROM 'big.csv.gz'", 'big.csv.gz')).rows).toEqual([['68001.5']])
 })
 
 it('names the cause when a file or a conversion fails', async () => {
@@ -210,7 +241,7 @@ it.each(CsvForm.options)('exports CSV in the %s form, and reads what the file sa
   })
 })
 
-it.each(["'a.csv'"])('restores the text of exported records in %s', async (table) => {
+it.each(["'a.csv'", "'a*.csv'"])('restores the text of exported records in %s', async (table) => {
   const original = `"{""value"":{""base64"":""${btoa("'=3")}""}}"`
   const content = `offset,value,keyEncoding,valueEncoding,original\n0,'=1,,,\n1,''=2,,,\n2,'=3,,,${original}\n`
   expect((await query(content, `SELECT value FROM ${table}`)).rows).toEqual([['=1'], ["'=2"], ["'=3"]])

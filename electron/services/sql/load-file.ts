@@ -24,11 +24,6 @@ export interface TextFileSource extends FileSource {
   readonly encoding?: Encoding | undefined
 }
 
-/** Returns the warning for a file that DuckDB reads without explicit types. */
-export function describeGuessedTypes(name: string): string {
-  return `DuckDB guessed the column types of ${name} from a sample, so it can round long numbers and swap day and month. To be sure, pass types = {…} or all_varchar = true to read_csv.`
-}
-
 /**
  * `file` must be inside the folder that queries can read. `copyFile` is a path for temporary files.
  * @throws AppError with code `invalid-input` if the file is not text, or not a table.
@@ -47,10 +42,14 @@ export async function loadFile(
       select: `FROM ${buildReaderCall(file, name, name.includes('=') ? '' : NO_PARTITIONS) ?? quoteStringLiteral(file)}`,
       columnNames: [],
       files: [],
-      caveats: [
-        `${name} is larger than ${MAX_FILE_MIB} MiB, so Loupe did not check its values.`,
-        ...(isCsv ? [describeGuessedTypes(name)] : []),
-      ].map((message) => approximate('assumed', message)),
+      caveats: isCsv
+        ? []
+        : [
+            approximate(
+              'assumed',
+              `${name} is larger than ${MAX_FILE_MIB} MiB, so Loupe did not check its values.`,
+            ),
+          ],
     }
   const text = isCsv ? decodeCsv(name, bytes, encoding) : decodeTextFile(name, bytes)
   const loading = isCsv

@@ -23,7 +23,6 @@ import {
   findPushdownConditions,
   findPushdownLimit,
   listReadPaths,
-  optionNameOf,
   readSerializedSql,
   type SerializedSql,
   type SyntaxNode,
@@ -72,8 +71,6 @@ export interface FileArgument extends SqlSpan {
   readonly plainCsvCall: Omit<SqlSpan, 'text'> | null
   /** The option of that call, if it names an encoding that DuckDB lacks. */
   readonly encoding: Encoding | undefined
-  /** True if the call is `read_csv`, and its options leave the column types to DuckDB. */
-  readonly guessesCsvTypes: boolean
 }
 
 export interface ParsedStatement {
@@ -183,13 +180,11 @@ export async function parseStatement(statement: EditedText, context: ParseContex
   }
   const files = allNodes(root).flatMap((source): FileArgument[] => {
     const call = source.function
-    const [firstArgument, ...options] = argumentsOf(call)
+    const [firstArgument] = argumentsOf(call)
     const functionName = call?.function_name ?? ''
     if (firstArgument === undefined || !/^(read_|parquet_|sniff_csv|glob)/.test(functionName)) return []
     const optionsStart = findOptionsStart(source, text)
     const isCsv = functionName.startsWith('read_csv')
-    const setsTypes = (option: SyntaxNode) =>
-      /^(all_varchar|columns|(column_|d)?types|auto_type_candidates)$/.test(optionNameOf(option))
     const paths = firstArgument.function_name === 'list_value' ? argumentsOf(firstArgument) : [firstArgument]
     return paths.flatMap((node) => {
       if (node.literal?.kind !== 'STRING') return []
@@ -211,7 +206,6 @@ export async function parseStatement(statement: EditedText, context: ParseContex
         optionsStart,
         plainCsvCall: isPlain ? { start: nameToken.start, end: closingToken.end } : null,
         encoding,
-        guessesCsvTypes: isCsv && !options.some(setsTypes),
       }
     })
   })

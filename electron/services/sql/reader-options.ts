@@ -60,7 +60,7 @@ export function findOptionsStart(node: SyntaxNode, text: string): number | null 
   return findEndOfFirstArgument(tokenizeSql(text).filter(({ end }) => end > offset))
 }
 
-function findReader({ function: call }: SyntaxNode) {
+export function findReader({ function: call }: SyntaxNode) {
   return READERS.find(({ functionPattern }) => functionPattern.test(call?.function_name ?? ''))
 }
 

@@ -3,7 +3,7 @@
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import type { TopicMetadata } from '#broker'
-import { approximate, type Caveat } from '#contract/caveat'
+import type { Caveat } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql/sql-text'
 import { ConnectionId, fromAssistantId } from '#contract/values'
@@ -11,7 +11,7 @@ import type { EditedText } from './edited-text.ts'
 import type { FileSource, RunCall } from './engine-contract.ts'
 import { avoidOuterPartitions } from './folder-partitions.ts'
 import { KAFKA_TABLES, type KafkaTable } from './kafka-tables.ts'
-import { CSV_FILE_PATTERN, describeGuessedTypes, type TextFileSource } from './load-file.ts'
+import { CSV_FILE_PATTERN, type TextFileSource } from './load-file.ts'
 import type { ParsedStatement, ScanRequirements, TableReference } from './parse-statement.ts'
 import { buildReaderCall } from './reader-options.ts'
 import { errorAt, suggestName } from './sql-errors.ts'
@@ -84,15 +84,7 @@ export async function resolveTables(
     return partitions.options
   }
   const namesByOptionsStart = new Map<number, string[]>()
-  for (const {
-    start,
-    end,
-    text: name,
-    optionsStart,
-    plainCsvCall,
-    encoding,
-    guessesCsvTypes,
-  } of parsed.files) {
+  for (const { start, end, text: name, optionsStart, plainCsvCall, encoding } of parsed.files) {
     const view =
       plainCsvCall !== null && CSV_FILE_PATTERN.test(name) ? await addFileView(name, encoding) : null
     edits.push(
@@ -100,7 +92,6 @@ export async function resolveTables(
         ? { start, end, text: toPathLiteral(name) }
         : { start, end, ...plainCsvCall, text: ` ${view} ` },
     )
-    if (view === null && guessesCsvTypes) caveats.push(approximate('assumed', describeGuessedTypes(name)))
     if (view === null && optionsStart !== null)
       namesByOptionsStart.set(optionsStart, [...(namesByOptionsStart.get(optionsStart) ?? []), name])
   }
@@ -118,8 +109,6 @@ export async function resolveTables(
         : `AS ${quoteIdentifier(path.basename(name).split('.').find(Boolean) ?? name)} `
       const source = view ?? buildReaderCall(toPath(name), name, await addReader([name]))
       edits.push({ start, end, text: source === null ? toPathLiteral(name) : ` ${source} ${alias}` })
-      if (view === null && CSV_FILE_PATTERN.test(name))
-        caveats.push(approximate('assumed', describeGuessedTypes(name)))
       continue
     }
     const table = await findTable(tableReference, context)

@@ -18,6 +18,7 @@ import { declareShortNames } from './declare-names.ts'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import { type EditedText, editText } from './edited-text.ts'
 import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
+import { correctFileReaders } from './file-readers.ts'
 import { loadFile } from './load-file.ts'
 import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } from './load-topic.ts'
 import { NodeTokens } from './node-tokens.ts'
@@ -196,6 +197,7 @@ async function execute(
   const listNames = [...tables.values()].flatMap(({ shape }) => (shape ? listSometimesLists(shape) : []))
   /** The text that the position of an error refers to. */
   let statement = written
+  const readerCaveats: Caveat[] = []
   const limitController = new AbortController()
   const limitedSignal = AbortSignal.any([signal, limitController.signal])
   const timerCancellers = [
@@ -214,7 +216,15 @@ async function execute(
   ]
   try {
     return await session.withConnection(limitedSignal, async (connection) => {
-      for (const [view, { select }] of tables) await connection.run(`CREATE TEMP VIEW ${view} AS ${select}`)
+      const correctReaders = async (query: string) => {
+        const { text, caveats } = await correctFileReaders(connection, query, tree)
+        readerCaveats.push(...caveats)
+        return text
+      }
+      for (const [view, { select }] of tables) {
+        const isFile = 'file' in (call.sources[view] ?? {})
+        await connection.run(`CREATE TEMP VIEW ${view} AS ${isFile ? await correctReaders(select) : select}`)
+      }
       const folders = [...tables.values()].flatMap(({ files }) => files.map((file) => path.dirname(file)))
       await connection.run(
         `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
@@ -222,7 +232,8 @@ async function execute(
       const declared = await declareShortNames(written, { connection, tables, tree })
       const { textLists } = declared
       listNames.push(...[...textLists].map((name) => name.slice(name.lastIndexOf('.') + 1)))
-      const untyped = await resolveListsAsText(declared.statement, { connection, listNames, parse })
+      const unchecked = await resolveListsAsText(declared.statement, { connection, listNames, parse })
+      const untyped = await chooseText(connection, unchecked, await correctReaders(unchecked.text))
       const typedText = await applyZones(
         connection,
         await signKeys(connection, await typeOperands(untyped, { connection, tables, textLists })),
@@ -248,6 +259,7 @@ async function execute(
       const caveats = [
         ...(await checkMasks(connection, `FROM (${text}\n) LIMIT ${resultRows}`, masks)),
         ...tableCaveats,
+        ...readerCaveats,
         ...declared.caveats,
         ...(await warnOfNullInList(connection, text, limitedSignal)),
         ...(isTruncated ? [cut] : []),
@@ -273,7 +285,7 @@ async function execute(
         ...(shape === undefined ? [] : listWrappedNames(shape)),
       ]),
       listNames,
-      caveats: [...tables.values()].flatMap((table) => table.caveats),
+      caveats: [...[...tables.values()].flatMap((table) => table.caveats), ...readerCaveats],
     })
   } finally {
     for (const cancel of timerCancellers) cancel()
