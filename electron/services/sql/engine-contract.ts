@@ -88,8 +88,6 @@ export interface RunCall extends EngineSettings {
   readonly sources: Readonly<Record<string, TopicSource | RowSource | FileSource>>
   /** Text edits that replace table names with view names, and relative paths with absolute paths. */
   readonly edits: readonly SqlSpan[]
-  /** The paths and patterns of the Parquet files that the statement names, with one list for each table. */
-  readonly parquetFiles: readonly (readonly string[])[]
 }
 
 export interface StoredResult {

@@ -2,6 +2,8 @@
 import type { DuckDBConnection, DuckDBType } from '@duckdb/node-api'
 import type { Caveat } from '#contract/caveat'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
+import { checkJsonNumbers } from './check-json-numbers.ts'
+import { checkParquetNumbers } from './check-parquet-numbers.ts'
 import { chooseCsvTypes } from './choose-csv-types.ts'
 import { parseQuery, printQuery } from './query-tree.ts'
 import { findReader } from './reader-options.ts'
@@ -44,6 +46,8 @@ export interface ReaderCorrection {
 
 const CHECKS: Readonly<Record<string, (call: ReaderCall) => Promise<ReaderCorrection | null>>> = {
   read_csv: chooseCsvTypes,
+  read_json: checkJsonNumbers,
+  read_parquet: checkParquetNumbers,
 }
 
 /** `query` is the statement or one of its views. Its text is returned unchanged if it needs no correction. */

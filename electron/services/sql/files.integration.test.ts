@@ -321,10 +321,13 @@ it.each([
 })
 
 it.each(["'wide.parquet'", "read_parquet('wide*.parquet')"])(
-  'says that a wide decimal of %s is rounded',
+  'refuses to round a wide decimal of %s, unless the query casts it',
   async (table) => {
-    const { notes } = await query(createPyarrowParquet(), `FROM ${table}`, 'wide.parquet')
-    expect(notes).toEqual([expect.stringContaining('The decimal column d can have more than 38 digits')])
+    const run = (columns: string) =>
+      query(createPyarrowParquet(), `SELECT ${columns} FROM ${table} LIMIT 1`, 'wide.parquet')
+    for (const columns of ['*', 'max(d)']) await expect(run(columns)).rejects.toThrow('more than 38 digits')
+    expect(await run('* EXCLUDE (d)')).toMatchObject({ rows: [['1.0']], notes: [] })
+    expect((await run('d::DOUBLE')).rows).toEqual([['1.5']])
   },
 )
 
@@ -454,25 +457,48 @@ it.each([
   ['12345678901234567.89', 'DOUBLE', true],
   ['16777217', 'FLOAT', true],
   ['16777217::BIGINT', 'DOUBLE', false],
-])('says whether %s is rounded by a Parquet file with a %s', async (number, type, isRounded) => {
+])('refuses %s if a Parquet file with a %s would round it', async (number, type, isRounded) => {
   const names = ['a', 'b'].map((suffix) => `mixed${suffix}.parquet`)
   for (const [index, file] of names.entries()) {
     const { runId } = await app.run(`SELECT ${index === 0 ? number : `1.5::${type}`} AS n`)
     await app.services.sql.export({ runId, format: 'parquet', file }, CALL_CONTEXT)
   }
   for (const files of [`'mixed?.parquet'`, `['${names.join("', '")}']`]) {
-    const { notes } = await app.run(`FROM read_parquet(${files})`)
-    expect(notes).toEqual(isRounded ? [expect.stringContaining(`The column n is ${type}`)] : [])
+    const outcome = await app.run(`FROM read_parquet(${files})`).then(() => 'read', String)
+    expect(outcome).toContain(isRounded ? `The column n is ${type}` : 'read')
   }
   for (const name of names) fs.rmSync(path.join(filesFolder, name))
 })
 
 it.each([
-  ['{"n":9007199254740993}\n{"n":1.5}', true],
-  ['{"n":9007199254740993,"s":"1.5","price":1.5}', false],
-])('says whether a fraction rounds the integer in %j', async (content, isRounded) => {
-  const { notes } = await query(content, "FROM 'a.json'", 'a.json')
-  expect(notes).toEqual(isRounded ? [expect.stringContaining('can round the number 9007199254740993')] : [])
+  ['{"n":9007199254740993}\n{"n":1.5}', "FROM 'a.json'", 'contains 9007199254740993'],
+  ['[{"n":0.12345678901234567891}]', "FROM read_json('a.json')", "'DECIMAL(38, 20)'"],
+  ['{"a":{"n":89490200001234567891}}', "SELECT (a.a.n % 10)::DOUBLE FROM 'a.json'", '"a"."n"::DOUBLE'],
+  ['[0.12345678901234567891]', "FROM 'a.json'", 'would be rounded'],
+  ['{"s":{"l":[89490200001234567891]}}', "SELECT s.l FROM 'a*.json'", 'contains 89490200001234567891'],
+])('refuses to round a number of %j', async (content, text, message) => {
+  await expect(query(content, text, 'a.json')).rejects.toThrow(message)
+})
+
+it.each([
+  ['{"s":{"n":9007199254740993,"price":1.5}}', "SELECT s.n, s.price FROM 'a.json'", '9007199254740993,1.5'],
+  ['{"s":{"n":89490200001234567891,"price":1.5}}', "SELECT s.price FROM 'a.json'", '1.5'],
+  ['{"n":89490200001234567891,"k":1}', "SELECT * EXCLUDE (n) FROM 'a.json'", '1'],
+  [
+    '{"n":[0.12345678901234567891]}',
+    "SELECT n::DOUBLE[] AS n FROM 'a.json' ORDER BY n",
+    '[0.12345678901234568]',
+  ],
+  ['{"n":0.10000000000000001}', "FROM 'a.json'", '0.1'],
+  ['{"n":0.12345678901234567891,"x":NaN}', "SELECT n::DOUBLE FROM 'a.json'", '0.12345678901234568'],
+  [
+    '{"n":0.12345678901234567891}',
+    "FROM read_json('a.json', columns = {n: 'DECIMAL(38, 20)'})",
+    '0.12345678901234567891',
+  ],
+])('reads %j with %s', async (content, text, values) => {
+  const { rows, notes } = await query(content, text, 'a.json')
+  expect([rows.join(), notes]).toEqual([values, []])
 })
 
 it('takes partitions only from the folders that the statement names', async () => {

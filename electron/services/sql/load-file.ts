@@ -8,7 +8,6 @@ import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { Encoding } from '#contract/logic/text/text-encoding'
 import { decodeTextFile, lineNumberAt, parseJsonFile } from '#contract/logic/text/text-file'
-import { isExactDouble } from './csv-column.ts'
 import type { FileSource } from './engine-contract.ts'
 import { loadCsv } from './load-csv.ts'
 import type { LoadedTable } from './load-topic.ts'
@@ -47,7 +46,7 @@ export async function loadFile(
         : [
             approximate(
               'assumed',
-              `${name} is larger than ${MAX_FILE_MIB} MiB, so Loupe did not check its values.`,
+              `${name} is larger than ${MAX_FILE_MIB} MiB, so Loupe did not check its dates.`,
             ),
           ],
     }
@@ -102,11 +101,6 @@ async function loadJson(text: string, copyFile: string, signal: AbortSignal): Pr
   const longTime = /[:[,]\s*"(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\.\d{6}0{0,2}[1-9][\d:+Z-]{0,9})"/.exec(
     text,
   )?.[1]
-  const longNumber =
-    [...text.matchAll(/[:[,]\s*(-?\d[\d.]{16,})(?=\s*[,\]}])/g)]
-      .map(([, number = '']) => number)
-      .find((number) => !/^-?(\d{1,18}|[1-8]\d{18}|9[01]\d{17})$/.test(number) && !isExactDouble(number)) ??
-    findIntegerAmongFractions(text)
   const advice = "To keep it as text, pass columns = {name: 'VARCHAR', …} to read_json."
   return {
     select: `FROM ${buildReaderCall(copyFile, '.json', NO_PARTITIONS)}`,
@@ -116,24 +110,6 @@ async function loadJson(text: string, copyFile: string, signal: AbortSignal): Pr
       date && `DuckDB guesses the order of day, month and year in “${date}”. ${advice}`,
       dateWord && `DuckDB can read “${dateWord}” as a wrong date. ${advice}`,
       longTime && `DuckDB can cut off the nanoseconds of “${longTime}”. ${advice}`,
-      longNumber && `DuckDB can round the number ${longNumber.slice(0, 50)}. ${advice}`,
     ].flatMap((note) => (note ? approximate('converted', note) : [])),
   }
-}
-
-/** Returns an integer that a DOUBLE would round, if a field of the same name has a fraction or an exponent. */
-function findIntegerAmongFractions(json: string): string | undefined {
-  if (!/[:[,]\s*-?\d{16}/.test(json)) return undefined
-  const integerByField = new Map<string, string>()
-  const doubleFields = new Set<string>()
-  let field = ''
-  for (const [, text, colon, number] of json.matchAll(
-    /(?<!\\)("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)/g,
-  )) {
-    if (text !== undefined && colon !== undefined) field = text
-    if (number === undefined) continue
-    if (!/^-?\d+$/.test(number)) doubleFields.add(field)
-    else if (!Number.isSafeInteger(Number(number))) integerByField.set(field, number)
-  }
-  return [...integerByField].find(([name]) => doubleFields.has(name))?.[1]
 }

@@ -8,7 +8,7 @@ import type { CallContext } from '#contract/define'
 import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql/sql-text'
 import { ConnectionId, fromAssistantId } from '#contract/values'
 import type { EditedText } from './edited-text.ts'
-import type { FileSource, RunCall } from './engine-contract.ts'
+import type { FileSource } from './engine-contract.ts'
 import { avoidOuterPartitions } from './folder-partitions.ts'
 import { KAFKA_TABLES, type KafkaTable } from './kafka-tables.ts'
 import { CSV_FILE_PATTERN, type TextFileSource } from './load-file.ts'
@@ -31,7 +31,6 @@ interface ResolvedTables {
   readonly tables: ReadonlyMap<string, Table>
   readonly files: ReadonlyMap<string, FileSource>
   readonly edits: readonly SqlSpan[]
-  readonly parquetFiles: RunCall['parquetFiles']
   /** Warnings about the files that DuckDB reads itself. */
   readonly caveats: readonly Caveat[]
 }
@@ -74,11 +73,8 @@ export async function resolveTables(
     files.set(view, { file, name, encoding })
     return view
   }
-  const parquetFiles: string[][] = []
   /** Returns the options for a table whose files DuckDB reads. */
   const addReader = async (names: readonly string[]) => {
-    // A name without an extension can be a folder of Parquet files.
-    if (names.some((name) => /^(\.parquet)?$/i.test(path.extname(name)))) parquetFiles.push(names.map(toPath))
     const partitions = await avoidOuterPartitions(names, context)
     caveats.push(...partitions.caveats)
     return partitions.options
@@ -134,7 +130,7 @@ export async function resolveTables(
       text: tableReference.hasAlias ? ` ${view} ` : ` ${view} AS ${quoteIdentifier(name)} `,
     })
   }
-  return { tables, files, edits, parquetFiles, caveats }
+  return { tables, files, edits, caveats }
 }
 
 /**

@@ -7,8 +7,7 @@ import path from 'node:path'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { warnOfRoundedColumnsSql } from '#broker/ecosystem/parquet'
-import { approximate, type Caveat, incomplete } from '#contract/caveat'
+import { type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlResult, SqlRow } from '#contract/sql'
@@ -102,7 +101,6 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
       ...totals,
       ...(byteForms.length > 0 ? { byteForms } : {}),
       snapshotAtMs: snapshotTimesMs.length === 0 ? null : Math.min(...snapshotTimesMs),
-      caveats: [...execution.caveats, ...(await warnOfRoundedColumns(call.parquetFiles, sharedOptions))],
     }
     return result
   } finally {
@@ -110,42 +108,6 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
     const unusedFiles = result === undefined ? [call.resultFile, `${call.resultFile}.wal`] : []
     for (const file of [workFolder, ...unusedFiles]) fs.rmSync(file, { recursive: true, force: true })
   }
-}
-
-/** Call this function after `execute`, which restricts the file access of the session. */
-async function warnOfRoundedColumns(
-  fileLists: RunCall['parquetFiles'],
-  { session, signal }: Pick<LoadTopicOptions, 'session' | 'signal'>,
-): Promise<Caveat[]> {
-  const caveats: Caveat[] = []
-  for (const files of fileLists) {
-    const filesSql = `[${files.map(quoteStringLiteral).join(', ')}]`
-    const name = `${path.basename(files[0] ?? '')}${files.length > 1 ? ', …' : ''}`
-    for (const buildQuery of [warnOfRoundedColumnsSql, warnOfMixedNumbersSql]) {
-      // After an error, the statement did not read the columns of these files, as with `glob`, because it has succeeded.
-      const rows = await session.queryAsStrings(buildQuery(filesSql), signal).catch(() => [])
-      caveats.push(...rows.map(([warning]) => approximate('converted', `${name}: ${warning}`)))
-    }
-  }
-  signal.throwIfAborted()
-  return caveats
-}
-
-/**
- * Returns the query for a warning about each column that is FLOAT or DOUBLE in one file, and has integers or decimals
- * with too many digits for that type in another. Without statistics, a column can have any value.
- */
-function warnOfMixedNumbersSql(filesSql: string): string {
-  const digitsOf = (bound: string) => `TRY_CAST(regexp_replace(${bound}, '[-.]', '', 'g') AS HUGEINT)`
-  return `SELECT 'The column ' || replace(min(path_in_schema), ', ', '.') || ' is ' || min(type) FILTER (is_float)
-      || ' in some files, so the long numbers of other files can be rounded. Read these files separately.'
-    FROM (SELECT *, type IN ('FLOAT', 'DOUBLE') AS is_float FROM parquet_metadata(${filesSql}))
-    GROUP BY lower(path_in_schema)
-    HAVING bool_or(is_float) AND NOT bool_or(type = 'BYTE_ARRAY')
-      AND max(coalesce(greatest(${digitsOf('stats_min_value')}, ${digitsOf('stats_max_value')}), if(type = 'INT32', 1::HUGEINT << 32, 1::HUGEINT << 64)))
-        FILTER (NOT is_float AND stats_null_count IS DISTINCT FROM num_values)
-        > 1::HUGEINT << if(bool_or(type = 'DOUBLE'), 53, 24)
-    ORDER BY 1`
 }
 
 function loadRows({ columns, rows, caveats }: RowSource, file: string): LoadedTable {

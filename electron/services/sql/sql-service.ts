@@ -422,7 +422,6 @@ export class SqlService {
       tables,
       files,
       edits,
-      parquetFiles,
       caveats: fileCaveats,
     } = await this.#resolveTables(statement, filesFolder, context)
     const sources: Record<string, TopicSource | RowSource | FileSource> = Object.fromEntries(files)
@@ -464,7 +463,6 @@ export class SqlService {
       handlesMasks,
       sources,
       edits,
-      parquetFiles,
       resultFile: this.#history.resultFilePath(id),
     }
     for await (const event of (await this.#getEngine()).run(call, context))
