@@ -46,7 +46,7 @@ async function crash(spec: CopySpecInput): Promise<string> {
   return id
 }
 
-async function produce(topic: string, record: { key: Buffer; value: Buffer }): Promise<void> {
+async function produce(topic: string, record: { key: Buffer | null; value: Buffer }): Promise<void> {
   const producer = laptop.producer()
   await producer.send({ topic, ...record })
   await producer.close()
@@ -68,11 +68,13 @@ it('writes each record once after a crash without transactions, beside another p
   )
 })
 
-it('keeps the number of identical rows after a crash without transactions', async () => {
+it('keeps the number of identical rows after a crash without transactions, also if another producer writes one', async () => {
   await createTopic(laptop, 'identical', { partitionCount: 2 })
   const source = writeFile('identical.ndjson', '{"n":1}\n'.repeat(500))
-  await resume(await crash({ source, target: withoutTransactions('identical') }))
-  expect(await valuesOf('identical')).toHaveLength(500)
+  const id = await crash({ source, target: withoutTransactions('identical') })
+  await produce('identical', { key: null, value: json({ n: 1 }) })
+  await resume(id)
+  expect(await valuesOf('identical')).toHaveLength(501)
 })
 
 it('refuses to resume if it cannot recognize its records, but only after a crash', async () => {
@@ -132,5 +134,42 @@ it.each([
       (await readPartitions(laptop, name)).flat().map(({ key, value }) => [String(key), String(value)]),
     )
     expect([table.get('k299'), table.get('k0')]).toEqual(['{"n":"newer"}', '{"n":"last"}'])
+  },
+)
+
+it.each([
+  { name: 'transactional', usesTransactions: true, counts: { written: 300, filtered: 1 } },
+  { name: 'idempotent', usesTransactions: false, counts: { written: 300, filtered: 1 } },
+  { name: 'released', usesTransactions: true, counts: { written: 301, filtered: 0 } },
+  { name: 'anonymous', usesTransactions: false, counts: null },
+])(
+  'tells its own records from a value that arrives during a pause: $name',
+  async ({ name, usesTransactions, counts }) => {
+    const records = [...numbered(300), { key: Buffer.from('k0'), value: json({ n: 'last' }) }]
+    const source = await fill(
+      name,
+      records.map((record) => ({ ...record, timestampMs: Date.now() - 60_000 })),
+    )
+    await createTopic(laptop, name, COMPACTED)
+    const id = await startSlowly({
+      source,
+      target: { ...toLaptop(name), usesTransactions, timestamps: 'now' },
+    })
+    await pause(id)
+    const producer = laptop.producer({ isIdempotent: false })
+    await producer.send({ topic: name, key: Buffer.from('k299'), value: json({ n: 'newer' }) })
+    await producer.close()
+    const file = path.join(dataDirectory, 'copies', `${id}.position.json`)
+    const position = JSON.parse(fs.readFileSync(file, 'utf8'))
+    if (name === 'released') position.data.producerIds = undefined
+    if (name === 'anonymous') position.data.producerIds.push(-1)
+    fs.writeFileSync(file, JSON.stringify(position))
+    expect(await resume(id)).toMatchObject(
+      counts === null
+        ? { state: 'failed', choices: [{ value: 'outdated' }] }
+        : { state: 'done', progress: { counts } },
+    )
+    const last = (await readPartitions(laptop, name)).flat().findLast(({ key }) => String(key) === 'k299')
+    expect(String(last?.value).includes('newer')).toBe(name !== 'released')
   },
 )

@@ -128,6 +128,7 @@ export class KafkaProducer implements Producer {
       isIdempotenceOptional:
         isIdempotent && options.isIdempotent === undefined && options.identity === undefined,
       isFlushing: () => this.#activeFlushCount > 0,
+      onProducerId: options.onProducerId,
     })
     const { stopSignal } = options
     if (stopSignal?.aborted) this.#stop(stopSignal.reason)

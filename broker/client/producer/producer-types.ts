@@ -34,6 +34,11 @@ export interface ProducerOptions {
   readonly deliveryTimeoutMs?: number
   /** If false, a record for a missing topic fails, even if the broker creates topics automatically. Default: true. */
   readonly allowAutoTopicCreation?: boolean
+  /**
+   * Receives the producer id of a batch, or -1 for a batch without one, before each attempt to send the batch. If it
+   * throws, the batch fails.
+   */
+  readonly onProducerId?: (producerId: number) => void
 }
 
 /**

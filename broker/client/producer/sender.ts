@@ -54,6 +54,8 @@ export interface SenderOptions {
   readonly isIdempotenceOptional: boolean
   /** Returns true during a `flush`. Batches are then sent without waiting for `lingerMs`. */
   readonly isFlushing: () => boolean
+  /** See `ProducerOptions`. */
+  readonly onProducerId?: ((producerId: number) => void) | undefined
 }
 
 interface BatchToSend {
@@ -229,7 +231,8 @@ export class Sender {
     leader: number,
     batches: readonly BatchToSend[],
   ): Promise<ReadonlyMap<ProducerBatch, ProduceOutcome | Error>> {
-    const { acks, compression } = this.#options
+    const { acks, compression, onProducerId } = this.#options
+    for (const { batch } of batches) onProducerId?.(batch.sequence?.producerId ?? -1)
     const scope = this.#core.scope({}, this.#core.requestTimeoutMs * 2)
     const topicIdByName = new Map(
       batches.map(({ queue }) => [queue.topic, this.#core.peekTopic(queue.topic)?.topicId ?? null]),

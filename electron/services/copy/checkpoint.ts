@@ -35,6 +35,8 @@ const SavedCheckpoints = z.object({
   arrivedIds: z.array(z.string()).optional(),
   /** The offsets of the target at which further records of such a copy can be. See `target-tail.ts`. */
   unknownOffsets: z.array(z.object({ partition: z.number(), from: z.number(), to: z.number() })).optional(),
+  /** See `own-producers.ts`. Absent for a copy that 0.9.0 or an earlier release has started. */
+  producerIds: z.array(z.number()).optional(),
 })
 
 export type CheckpointStore = JsonStore<z.infer<typeof SavedCheckpoints> | null>

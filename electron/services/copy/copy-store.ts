@@ -54,6 +54,7 @@ export class CopyStore {
         committed: createFirstCheckpoint(copy.decisions.partitions),
         pending: null,
         skipped: [],
+        producerIds: [],
       })
       this.save(copy)
     } catch (error) {

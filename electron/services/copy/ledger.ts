@@ -160,6 +160,7 @@ export class Ledger<Output> {
         skipped: this.#skipped,
         arrivedIds,
         unknownOffsets,
+        producerIds: this.#parts.store.value?.producerIds,
       })
     } catch (error) {
       throw toFileError(error, this.#parts.call.checkpointFile, 'written')

@@ -7,6 +7,7 @@ import { advice, type Caveat } from '#contract/caveat'
 import { type Choice, refusal } from '#contract/errors'
 import { allowChoice } from '#contract/write-plan'
 import { readNewest } from '../shared/payloads/topic-sample.ts'
+import type { OwnProducers } from './own-producers.ts'
 import { LoadNeeded } from './source-record.ts'
 import type { TargetWatch } from './target-watch.ts'
 import type { Decisions } from './worker-contract.ts'
@@ -26,13 +27,23 @@ interface NewerKeysOptions {
   readonly isDryRun: boolean
   /** Present in a run. */
   readonly watch?: TargetWatch | undefined
+  /** Present in a run. */
+  readonly findAuthor?: OwnProducers['findAuthor'] | undefined
   readonly signal: AbortSignal
+}
+
+interface Origin {
+  readonly producerId: number
+  /** False if the offset shows that the copy has not written the record. */
+  readonly mayBeOwn: boolean
 }
 
 export class NewerKeys {
   readonly #options: NewerKeysOptions
   /** The time of the newest record of each key, by its bytes as Latin-1. */
   readonly #times = new Map<string, number>()
+  /** The same for the records that neither a producer id nor a timestamp attributes to the copy or to another producer. */
+  readonly #anonymousTimes = new Map<string, number>()
   /** By key: true if all its records so far were left out. Only a plan needs it. */
   readonly #isKeyOutdated = new Map<string, boolean>()
   #readSinceMs = Number.POSITIVE_INFINITY
@@ -47,7 +58,7 @@ export class NewerKeys {
     return this.#hasLeftOut ? [advice(message)] : []
   }
 
-  /** @throws LoadNeeded. */
+  /** @throws LoadNeeded; AppError with code `refused`. */
   isOutdated(key: Buffer, timestampMs: number): boolean {
     // Recent records need only the end of the target. A second read takes the rest, so that there is no third.
     if (timestampMs < this.#readSinceMs)
@@ -57,9 +68,13 @@ export class NewerKeys {
 
   /** Like `isOutdated`, for a record that has passed it before the last `catchUp`. */
   hasNewer(key: Buffer, timestampMs: number): boolean {
-    if (this.#times.size === 0) return false
+    if (this.#keyCount === 0) return false
     const text = key.toString('latin1')
     const isOutdated = (this.#times.get(text) ?? -1) > timestampMs
+    if (!isOutdated && (this.#anonymousTimes.get(text) ?? -1) > timestampMs)
+      throw this.#refuse(
+        'tell the records of this copy, which have no producer id, from those of other producers',
+      )
     this.#hasLeftOut ||= isOutdated
     if (this.#options.isDryRun)
       this.#isKeyOutdated.set(text, isOutdated && this.#isKeyOutdated.get(text) !== false)
@@ -81,8 +96,8 @@ export class NewerKeys {
 
   /** Learns what producers have written during the run. @throws AppError; KafkaError. */
   async catchUp(): Promise<void> {
-    await this.#options.watch?.catchUp((record, mayBeOwn) => this.#add(record, { mayBeOwn, sinceMs: 0 }))
-    if (this.#times.size >= MAX_KEYS) throw this.#refuse('keep all its keys in memory')
+    await this.#options.watch?.catchUp((record, origin) => this.#add(record, origin, 0))
+    if (this.#keyCount >= MAX_KEYS) throw this.#refuse('keep all its keys in memory')
   }
 
   async #read(sinceMs: number): Promise<void> {
@@ -104,24 +119,32 @@ export class NewerKeys {
                 to: Math.min(range.to, watch?.starts.get(range.partition) ?? range.to),
               }))
               .filter(({ from, to }) => from < to),
-          onRecord: (record, partition) =>
-            this.#add(record, { mayBeOwn: record.offset >= (before.endOffsets[partition] ?? 0), sinceMs }),
+          onRecord: (record, partition, producerId) =>
+            this.#add(
+              record,
+              { producerId, mayBeOwn: record.offset >= (before.endOffsets[partition] ?? 0) },
+              sinceMs,
+            ),
         })
-    if (this.#times.size >= MAX_KEYS) throw this.#refuse('keep all its keys in memory')
+    if (this.#keyCount >= MAX_KEYS) throw this.#refuse('keep all its keys in memory')
     // A login that creates a topic may lack the permission to read it.
     if (hasFailed && !isDryRun && !wasEmpty) throw this.#refuse('read it')
     this.#readSinceMs = sinceMs
   }
 
-  #add(
-    record: RecordView,
-    { mayBeOwn, sinceMs }: { readonly mayBeOwn: boolean; readonly sinceMs: number },
-  ): void {
-    const { before, keepsTimestamps } = this.#options
-    const times = this.#times
+  get #keyCount(): number {
+    return this.#times.size + this.#anonymousTimes.size
+  }
+
+  #add(record: RecordView, { producerId, mayBeOwn }: Origin, sinceMs: number): void {
+    const { before, keepsTimestamps, findAuthor } = this.#options
+    const author = findAuthor?.(producerId) ?? 'untracked'
+    if (author === 'copy' || this.#keyCount >= MAX_KEYS) return
     const timestampMs = Number(record.timestampMs)
-    const isOwn = mayBeOwn && !(keepsTimestamps && timestampMs >= before.atMs)
-    const key = isOwn || times.size >= MAX_KEYS ? undefined : record.key()?.toString('latin1')
+    const isOther = author === 'other' || !mayBeOwn || (keepsTimestamps && timestampMs >= before.atMs)
+    if (!isOther && (keepsTimestamps || author === 'untracked')) return
+    const times = isOther ? this.#times : this.#anonymousTimes
+    const key = record.key()?.toString('latin1')
     if (key !== undefined && timestampMs > (times.get(key) ?? sinceMs)) times.set(key, timestampMs)
   }
 

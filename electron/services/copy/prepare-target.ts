@@ -7,6 +7,7 @@ import { withFurtherTombstones } from '../shared/payloads/key-follower.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
 import { countFilePartitions } from './count-file-partitions.ts'
 import { type Clients, describeRegistries, type openSource } from './open-source.ts'
+import { OwnProducers } from './own-producers.ts'
 import { planEmptyWrite, planTargetWrite } from './plan-target-write.ts'
 import { RecordConverter, type TargetRecord } from './record-converter.ts'
 import { FileSchemas } from './source-schemas.ts'
@@ -62,11 +63,13 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
   }
   const topic = requireSameTopic(facts, { name, topicId: committed.targetTopicId })
   const place = { client, topic: name, partitionCount: topic.partitionCount, signal }
+  const { add: onProducerId, findAuthor } = new OwnProducers(store, call.checkpointFile)
   const tail =
     decisions.hasTransactions || call.isCancelled
       ? null
       : await TargetTail.open({
           ...place,
+          findAuthor,
           configs: topic.configs,
           unknownOffsets: allow.includes('duplicates') ? [] : unknownOffsets,
           isRepeatable: !rules.some(
@@ -81,6 +84,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
   const sink = await openTopicWriter({
     tail,
     onSend: watch?.track,
+    onProducerId,
     ...decisions,
     client,
     copyId: call.id,
@@ -116,6 +120,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     payloads,
     isDryRun: false,
     watch,
+    findAuthor,
     client,
     signal,
   })

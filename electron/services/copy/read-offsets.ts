@@ -14,7 +14,7 @@ interface OffsetRead {
   /** Sorted within each partition. */
   readonly ranges: readonly OffsetRange[]
   readonly signal: AbortSignal
-  readonly onRecord: (record: RecordView, partition: number) => void
+  readonly onRecord: (record: RecordView, partition: number, producerId: number) => void
 }
 
 /** Reads ranges of a copy's target. Returns false if a range was not read completely. @throws KafkaError. */
@@ -39,8 +39,8 @@ export async function readOffsets(client: KafkaClient, { topic, ranges, signal, 
         return span === undefined ? [] : { ...log, from: span.from, to: Math.min(span.to, log.to) }
       })
     },
-    onRecord: (record, partition) => {
-      if (offsets.has(partition, record.offset)) onRecord(record, partition)
+    onRecord: (record, partition, producerId) => {
+      if (offsets.has(partition, record.offset)) onRecord(record, partition, producerId)
     },
   })
   return isAvailable && !hasFailed

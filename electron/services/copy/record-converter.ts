@@ -32,6 +32,7 @@ import { fitSchema } from './files/fit-schema.ts'
 import { chooseImportFormat, encodeInFormat, type ImportFormat, isPayload } from './files/import-format.ts'
 import { type Encoding, loadEncodings } from './files/load-encodings.ts'
 import { NewerKeys } from './newer-keys.ts'
+import type { OwnProducers } from './own-producers.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { SchemaMapper } from './schema-mapper.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
@@ -69,6 +70,7 @@ export interface ConverterOptions
   readonly findClusterId: () => Promise<string | null | undefined>
   readonly isDryRun: boolean
   readonly watch?: TargetWatch | undefined
+  readonly findAuthor?: OwnProducers['findAuthor']
 
   /** Of the target, in which a tombstone's key is searched. */
   readonly client: KafkaClient
@@ -136,6 +138,7 @@ export class RecordConverter {
             topic: target.topic,
             before: targetBefore,
             watch: options.watch,
+            findAuthor: options.findAuthor,
             keepsTimestamps: target.timestamps === 'keep' && !this.fitter.rules.usesAppendTime,
           })
     this.#checkedParts = PARTS.filter(

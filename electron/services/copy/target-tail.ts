@@ -9,6 +9,7 @@ import { AppError, refusal } from '#contract/errors'
 import { allowChoice, type TopicConfigs } from '#contract/write-plan'
 import type { NamedRecords } from './arrivals.ts'
 import { NO_END, OffsetSet, readEndOffsets, toRanges } from './offset-set.ts'
+import type { OwnProducers } from './own-producers.ts'
 import { readOffsets } from './read-offsets.ts'
 
 /** More than a copy writes between two commits. The rest are the records of other producers. */
@@ -23,6 +24,7 @@ interface TailOptions {
   readonly unknownOffsets: readonly OffsetRange[]
   /** False if a rule can give another result in each run. */
   readonly isRepeatable: boolean
+  readonly findAuthor: OwnProducers['findAuthor']
   readonly signal: AbortSignal
 }
 
@@ -139,7 +141,7 @@ export class TargetTail {
   }
 
   async #read(): Promise<void> {
-    const { client, topic, isRepeatable, signal } = this.#options
+    const { client, topic, isRepeatable, findAuthor, signal } = this.#options
     const ranges = this.list(true)
     if (ranges.length === 0) return
     const refuse = (reason: string) =>
@@ -154,7 +156,8 @@ export class TargetTail {
       topic,
       ranges,
       signal,
-      onRecord: (record, partition) => {
+      onRecord: (record, partition, producerId) => {
+        if (findAuthor(producerId) === 'other') return
         const digest = digestRecord({ key: record.key(), value: record.value(), headers: record.headers() })
         const candidates = this.#found.get(digest) ?? []
         candidates.push({ partition, offset: record.offset, timestampMs: Number(record.timestampMs) })

@@ -25,7 +25,10 @@ interface WatchOptions {
 }
 
 /** `mayBeOwn` is true if the broker has not reported the offsets of some records of the copy in that partition. */
-type OnRecord = (record: RecordView, mayBeOwn: boolean) => void
+type OnRecord = (
+  record: RecordView,
+  origin: { readonly mayBeOwn: boolean; readonly producerId: number },
+) => void
 
 export class TargetWatch {
   /** The watch covers the records from these offsets on. */
@@ -84,7 +87,8 @@ export class TargetWatch {
       topic,
       ranges,
       signal,
-      onRecord: (record, partition) => onRecord(record, this.#unsurePartitions.has(partition)),
+      onRecord: (record, partition, producerId) =>
+        onRecord(record, { mayBeOwn: this.#unsurePartitions.has(partition), producerId }),
     })
     if (!isRead && mustRead)
       throw new AppError('timeout', `The new records of ${topic} cannot be read.`, { isRetriable: true })

@@ -41,6 +41,7 @@ interface TopicWriterOptions {
   /** Null with transactions. */
   readonly tail: TargetTail | null
   readonly onSend: ((sent: Promise<SentBatch>) => void) | undefined
+  readonly onProducerId: (producerId: number) => void
   readonly signal: AbortSignal
 }
 
@@ -56,6 +57,7 @@ export async function openTopicWriter(
     maxBufferedBytes: MAX_BUFFERED_BYTES,
     deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
     allowAutoTopicCreation: false,
+    onProducerId: options.onProducerId,
   }
   const transaction = options.hasTransactions
     ? client.transactionalProducer({ ...producerOptions, transactionalId: groupId })

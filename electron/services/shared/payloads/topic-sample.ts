@@ -87,7 +87,7 @@ interface NewestRead {
   readonly isFresh?: boolean
   /** Chooses what to read of the partitions that have records. */
   readonly limit: (ranges: readonly Range[]) => readonly Range[]
-  readonly onRecord: (record: RecordView, partition: number) => void
+  readonly onRecord: (record: RecordView, partition: number, producerId: number) => void
 }
 
 export type Range = Awaited<ReturnType<typeof planRanges>>['ranges'][number]
@@ -128,8 +128,8 @@ export async function readNewest(client: KafkaClient, topic: string, read: Newes
     })
     for await (const readers of polls)
       for (const reader of readers)
-        reader.read((record, _batch, isAborted) => {
-          if (!isAborted) read.onRecord(record, reader.partition)
+        reader.read((record, batch, isAborted) => {
+          if (!isAborted) read.onRecord(record, reader.partition, Number(batch.producerId))
           return true
         })
   } catch (error) {
