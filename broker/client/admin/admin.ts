@@ -162,10 +162,11 @@ export interface Admin {
   /**
    * Looks up offsets by timestamp. Returns one result per query, in the same order. With `followerUse`, a client that has
    * `brokerStates` asks an in-sync follower if the leader does not answer. Do not base a reset or a deletion on such an offset.
+   * With the isolation `logEnd`, the leader includes the records that are not replicated yet.
    */
   listOffsets(
     queries: readonly OffsetQuery[],
-    options?: CallOptions & { readonly isolation?: Isolation; readonly followerUse?: FollowerUse },
+    options?: CallOptions & { readonly isolation?: Isolation | 'logEnd'; readonly followerUse?: FollowerUse },
   ): Promise<readonly OffsetResult[]>
   /** Returns the replica sizes on each broker. `partitions` defaults to all partitions. */
   describeLogDirs(

@@ -17,14 +17,15 @@ export async function listOffsets(
   queries: readonly OffsetQuery[],
   options: {
     readonly scope: CallScope
-    readonly isolation: Isolation
+    readonly isolation: Isolation | 'logEnd'
     readonly followers?: FollowerOffsets
     readonly followerUse?: FollowerUse
   },
 ): Promise<OffsetResult[]> {
-  const { scope, isolation, followers, followerUse = 'none' } = options
+  const { scope, followers, followerUse = 'none' } = options
+  const isolation = options.isolation === 'logEnd' ? null : options.isolation
   const handlers = leaderHandlers<OffsetQuery, FoundOffset>(core, scope, (broker, items) =>
-    followers && followerUse !== 'none' && core.monitor?.troubleOf(broker)
+    isolation !== null && followers && followerUse !== 'none' && core.monitor?.troubleOf(broker)
       ? followers.request(items, { leaderId: broker, scope, isolation, followerUse })
       : requestOffsets(core, items, { broker, scope, isolation }),
   )

@@ -81,10 +81,11 @@ export async function readEndOffsets(
     partitionCount,
     signal,
   }: { readonly topic: string; readonly partitionCount: number; readonly signal: AbortSignal },
+  isolation: 'readUncommitted' | 'logEnd' = 'readUncommitted',
 ): Promise<Map<number, number>> {
   const results = await client.admin.listOffsets(
     Array.from({ length: partitionCount }, (_, partition) => ({ topic, partition, timestampMs: -1 })),
-    { isolation: 'readUncommitted', signal, timeoutMs: END_TIMEOUT_MS },
+    { isolation, signal, timeoutMs: END_TIMEOUT_MS },
   )
   return new Map(
     results.flatMap(({ partition, offset, error }) => (error === null ? [[partition, offset]] : [])),

@@ -4,7 +4,8 @@
  * Invariant: each record of the copy after the last commit is either listed by `Arrivals`, or is at one of these offsets.
  */
 import { hash } from 'node:crypto'
-import type { BatchRecord, KafkaClient, OffsetRange } from '#broker'
+import { type BatchRecord, type KafkaClient, type OffsetRange, systemRuntime } from '#broker'
+import { waitUntil } from '#broker/base/wait-until'
 import { AppError, refusal } from '#contract/errors'
 import { allowChoice, type TopicConfigs } from '#contract/write-plan'
 import type { NamedRecords } from './arrivals.ts'
@@ -14,6 +15,7 @@ import { readOffsets } from './read-offsets.ts'
 
 /** More than a copy writes between two commits. The rest are the records of other producers. */
 const MAX_TAIL_RECORDS = 2_000_000
+const REPLICATION_WAIT = { timeoutMs: 2_000, intervalMs: 100 }
 
 interface TailOptions {
   readonly client: KafkaClient
@@ -48,7 +50,7 @@ export class TargetTail {
 
   /** @throws AppError with code `refused` if the records of the last run cannot be recognized; KafkaError. */
   static async open(options: TailOptions): Promise<TargetTail> {
-    const tail = new TargetTail(options, await readEndOffsets(options.client, options))
+    const tail = new TargetTail(options, await readReplicatedEnds(options))
     await tail.#read()
     return tail
   }
@@ -167,6 +169,28 @@ export class TargetTail {
     if (!isRead) throw refuse(`it cannot read them in ${topic}`)
     for (const candidates of this.#found.values()) candidates.reverse() // the oldest is taken first, from the end
   }
+}
+
+/**
+ * A record of the last run can be above the high watermark, where no fetch finds it, so the ends must include it.
+ * @throws AppError with code `timeout`, which is retriable; KafkaError.
+ */
+async function readReplicatedEnds(options: TailOptions): Promise<ReadonlyMap<number, number>> {
+  const { client, topic, unknownOffsets, signal } = options
+  const openRanges = unknownOffsets.filter(({ to }) => to === NO_END)
+  const [firstEnds, logEnds] = await Promise.all([
+    readEndOffsets(client, options),
+    openRanges.length === 0 ? null : readEndOffsets(client, options, 'logEnd'),
+  ])
+  let ends = firstEnds
+  const isBehind = () =>
+    openRanges.some(({ partition }) => (ends.get(partition) ?? NO_END) < (logEnds?.get(partition) ?? 0))
+  const catchUp = async () => {
+    if (isBehind()) ends = await readEndOffsets(client, options)
+    return !isBehind()
+  }
+  if (await waitUntil(catchUp, { ...REPLICATION_WAIT, clock: systemRuntime.clock, signal })) return ends
+  throw new AppError('timeout', `The last records of ${topic} are not replicated yet.`, { isRetriable: true })
 }
 
 function digestRecord({ key, value, headers = [] }: BatchRecord): string {
