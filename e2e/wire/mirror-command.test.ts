@@ -169,6 +169,17 @@ it('continues into a compacted topic that has got newer values since its start',
   expect((await startMirror(file, '--dry-run').whenExited).code).toBe(0)
 })
 
+it('refuses a new flow that would take a topic for a copy, but restarts a flow that has begun', async () => {
+  await Promise.all([createTopic(south.client, 'eu.north.sales'), createTopic(south.client, 'eu.hub.sales')])
+  const run = (flow: string) =>
+    startMirror(fileWith(`${flow}.enabled = true`, 'topics = eu.*'), '--dry-run').whenExited
+  expect(await run('south->north')).toEqual({
+    code: 1,
+    output: expect.stringMatching(/eu.north.sales would not be copied.*another alias/),
+  })
+  expect((await run('south->hub')).code).toBe(0)
+})
+
 it('exits when its only flow has failed for good', async () => {
   await createTopic(south.client, 'large')
   await south.client.producer().sendBatch('large', [{ key: null, value: Buffer.alloc(2_000) }])

@@ -430,13 +430,16 @@ it('finds no difference and no loss in an exactly-once mirror of transactions, a
 
 it('accounts for replaced topics, skipped topics, and records behind an open transaction', async () => {
   const topics = ['x.deleted', 'x.heartbeats', 'x.held', 'x.replaced']
-  for (const topic of [...topics, 'x.west.sales']) {
+  for (const topic of topics) {
     await east.create(topic)
     await east.write(topic, range(0, 3))
   }
   const changes = { name: 'x', sourceAlias: 'x', topics: 'x[.].*', keepsTopicNames: false }
-  expect(await plan(changes)).toContain('warning: x.west.sales is not copied')
   const x = { ...worker, ...(await create(changes)) }
+  await east.create('x.west.sales')
+  const next = { ...changes, name: 'y', sourceAlias: 'y', topics: 'x.west.sales' }
+  await expect.poll(() => plan(next), POLL).toContain('error: x.west.sales would not be copied')
+  expect(await plan({ ...next, targetAlias: 'dr' })).not.toContain('error')
   const lags = async () => (await status(x)).topics.map(({ partitions }) => partitions[0]?.lagRecords)
   await expect.poll(lags, POLL).toEqual([0, 0, 0, 0])
   await stopConnectors('x-source', 'x-checkpoint', 'x-heartbeat')

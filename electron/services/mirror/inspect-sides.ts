@@ -42,11 +42,14 @@ export async function inspectSides(view: MirrorView): Promise<Inspection> {
     compareTopics(view, source, target),
     checkSchemaIds(view, source, { isNew: true }),
   ])
+  const mistaken = names.findMistakenCopies(source.metadata.topics, target.metadata.topics)
+  const otherTopics = new Map(source.metadata.topics)
+  for (const { topic } of mistaken) otherTopics.delete(topic)
   const warnings = [
     ...(topics.length === 0
       ? [`No topic of ${call.source.name} matches yet.`]
       : names.explainAbsentTopics(source.metadata.topics)),
-    ...names.explainSkippedTopics(source.metadata.topics, target.metadata.topics),
+    ...names.explainSkippedTopics(otherTopics, target.metadata.topics),
     ...listMessages([...source.caveats, ...target.caveats]),
   ]
   return {
@@ -54,6 +57,7 @@ export async function inspectSides(view: MirrorView): Promise<Inspection> {
     existingCopies: comparison.existingCopies,
     findings: [
       ...warnings.map((text) => ({ level: 'warning', text }) as const),
+      ...mistaken.map(({ text, fix }) => ({ level: 'error', text, fix }) as const),
       ...toRefusals(call.config, problems),
       ...comparison.findings,
       ...ofSchemas,

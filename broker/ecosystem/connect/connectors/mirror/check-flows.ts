@@ -5,6 +5,7 @@ import { partitionKey } from '../../../../base/partition-key.ts'
 import type { Random } from '../../../../base/random.ts'
 import type { ClusterMetadata, KafkaClient, TopicPartition } from '../../../../client/index.ts'
 import { RegistryClient } from '../../../../registry-client/registry-client.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { Config } from '../../settings.ts'
 import { findTargetProblems, toRetention } from './check-targets.ts'
 import { CheckedSide } from './checked-sides.ts'
@@ -31,7 +32,7 @@ interface Runtime {
   readonly signal: AbortSignal
 }
 
-/** @throws MirrorRefusal. */
+/** @throws MirrorRefusal; ConnectError if a new flow would leave out a selected topic. */
 export async function checkFlows(flows: readonly CheckedFlow[], runtime: Runtime): Promise<void> {
   const problems = await Promise.all([
     ...flows.map(async (flow) =>
@@ -50,13 +51,22 @@ async function checkFlow(flow: CheckedFlow, runtime: Runtime): Promise<MirrorPro
   ]
   const topics = listTopics(flow)
   const targetMetadata = await clients.target.metadata({ fresh: true, signal: runtime.signal })
+  const positions = await readPositions(flow, runtime.signal)
+  // A flow that has begun must be able to restart, and another alias would cost it its offset syncs.
+  const mistaken =
+    positions.size > 0 ? [] : names.findMistakenCopies(flow.sourceTopics, targetMetadata.topics)
+  const [first] = mistaken
+  if (first !== undefined) {
+    const rest = mistaken.length > 1 ? ` Further such topics: ${mistaken.length - 1}.` : ''
+    throw new ConnectError(`${flow.name}: ${first.text} ${first.fix}${rest}`)
+  }
   const problems = await findTargetProblems(
     { names, config, source, target },
     {
       topics: topics.map(({ name, partitions }) => ({ topic: name, partitionCount: partitions.length })),
       sourceTopics: flow.sourceTopics,
       targetMetadata,
-      hasPosition: await readPositions(flow, runtime.signal),
+      hasPosition: (partition: TopicPartition) => positions.has(partitionKey(partition)),
     },
   )
   const [from, to] = [readRegistrySettings(config, 'source'), readRegistrySettings(config, 'target')]
@@ -122,5 +132,5 @@ async function readPositions({ clients, offsetTopic, names }: CheckedFlow, signa
     },
   })
   await reader.catchUp({ signal }).finally(() => reader.close())
-  return (partition: TopicPartition) => keys.has(partitionKey(partition))
+  return keys
 }

@@ -9,11 +9,10 @@ import type { CompactedTopicReader, Producer, TopicMetadata } from '../../../../
 import { ConfigError } from '../../errors.ts'
 import type { Config } from '../../settings.ts'
 import { isRetriable } from '../../tasks/task-context.ts'
-import { MirrorNames } from './mirror-names.ts'
+import { MirrorNames, ROUTES_TOPIC } from './mirror-names.ts'
 import { SELECTION_SETTINGS } from './mirror-settings.ts'
 import type { Mirror } from './mirror-sides.ts'
 
-const ROUTES_TOPIC = 'mm2-loupe-routes.internal'
 const FORMAT_VERSION = 1
 /** After a crash, a mirror blocks the opposite direction for this long. */
 const LIFETIME_MS = MINUTE_MS

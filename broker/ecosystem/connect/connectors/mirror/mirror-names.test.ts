@@ -47,6 +47,20 @@ describe('MirrorNames', () => {
     ])
   })
 
+  it('takes a topic for a copy only if its original exists and a mirror has left its topics', () => {
+    const list = (...names: string[]) => new Map(names.map((name) => [name, null]))
+    const topics = ['eu.west.orders', 'west.orders', 'west.sales']
+    const find = (traces: string[], config = {}) =>
+      namesOf(config)
+        .findMistakenCopies(list(...topics, ...traces), list('orders'))
+        .map(({ topic }) => topic)
+    expect(find([])).toEqual(topics)
+    expect(find(['eu.checkpoints.internal', 'west.heartbeats'])).toEqual(['west.sales'])
+    expect(find(['mm2-loupe-routes.internal'])).toEqual(['eu.west.orders', 'west.sales'])
+    expect(find([], { 'topics.exclude': '.*west.*' })).toEqual([])
+    expect(find([], { 'target.cluster.alias': 'dr' })).toEqual([])
+  })
+
   it('tells a selected topic from the heartbeats that are copied in any case', () => {
     const topics = ['heartbeats', 'hub.heartbeats', 'iot.heartbeats']
     const names = namesOf({ topics: 'heartbeats, iot.*' })

@@ -4,6 +4,8 @@ import { IDENTITY_POLICY, SELECTION_SETTINGS } from './mirror-settings.ts'
 
 /** The same on every cluster. */
 export const HEARTBEATS_TOPIC = 'heartbeats'
+/** On the target of each Loupe mirror. See `loop-guard.ts`. */
+export const ROUTES_TOPIC = 'mm2-loupe-routes.internal'
 
 type TopicNames = ReadonlyMap<string, unknown>
 
@@ -96,6 +98,31 @@ export class MirrorNames {
     })
   }
 
+  /**
+   * Returns the selected topics that would be left out although nothing shows that they are copies, which prevents a new mirror.
+   * A copy has its original on the target, and the mirror that brought it has left its own topics on the source.
+   */
+  findMistakenCopies(sourceTopics: TopicNames, targetTopics: TopicNames) {
+    const separator = this.#separator
+    return [...sourceTopics.keys()].flatMap((topic) => {
+      const original = this.#findNameOnTarget(topic)
+      if (original === null || !this.#matchesTopic(topic)) return []
+      if (this.#isInternal(topic) || this.isHeartbeatsTopic(topic)) return []
+      // An alias can contain the separator.
+      const parts = topic.slice(0, topic.length - original.length - separator.length).split(separator)
+      const aliases = parts.map((_, index) => parts.slice(0, index + 1).join(separator))
+      const hasMirror =
+        aliases.some((alias) => this.#hasRunFrom(alias, sourceTopics)) ||
+        (aliases.includes(this.targetAlias) && sourceTopics.has(ROUTES_TOPIC))
+      if (hasMirror && targetTopics.has(original)) return []
+      return {
+        topic,
+        text: `${topic} would not be copied, because "${this.targetAlias}${separator}" in its name marks a copy from the target.`,
+        fix: 'Give the target another alias to mirror it, or leave it out with the setting topics.exclude.',
+      }
+    })
+  }
+
   /** Returns a warning for each name in `topics` that the source does not list. */
   explainAbsentTopics(sourceTopics: TopicNames): string[] {
     return this.#namedTopics
@@ -105,10 +132,7 @@ export class MirrorNames {
 
   /** True if a mirror in the opposite direction has left its checkpoints or heartbeats on the source. */
   hasRunInReverse(sourceTopics: TopicNames): boolean {
-    return [
-      [this.targetAlias, 'checkpoints', 'internal'].join(this.#internalSeparator),
-      this.targetAlias + this.#separator + HEARTBEATS_TOPIC,
-    ].some((topic) => sourceTopics.has(topic))
+    return this.#hasRunFrom(this.targetAlias, sourceTopics)
   }
 
   copiesGroup(groupId: string): boolean {
@@ -118,6 +142,13 @@ export class MirrorNames {
   /** True also for the copies of the topic. */
   isHeartbeatsTopic(topic: string): boolean {
     return topic === HEARTBEATS_TOPIC || topic.endsWith(this.#separator + HEARTBEATS_TOPIC)
+  }
+
+  #hasRunFrom(alias: string, topics: TopicNames): boolean {
+    return [
+      [alias, 'checkpoints', 'internal'].join(this.#internalSeparator),
+      alias + this.#separator + HEARTBEATS_TOPIC,
+    ].some((topic) => topics.has(topic))
   }
 
   /** Returns null unless the prefixes of the topic show that it came from the target. */
