@@ -58,6 +58,12 @@ export async function startPostgres() {
     port,
     start,
     kill,
+    /** The standby has no primary. */
+    restartAsStandby: async () => {
+      await run('pg_ctl', ['stop', '-D', 'data'])
+      fs.writeFileSync(path.join(folder, 'data', 'standby.signal'), '')
+      await start()
+    },
     /** Runs one statement and returns its rows as text, or runs a script. */
     query: async (text: string, database = 'postgres') => {
       const address = {

@@ -80,6 +80,8 @@ export interface Database {
   read(sql: string, parameters: readonly SqlValue[], batchSize: number): AsyncIterable<RowBatch>
   /** Returns the current time of the server, in UTC. */
   now(): Promise<string>
+  /** SQLite only: true while a transaction holds the write lock. Null if the file is read-only, which hides the lock. */
+  hasWriter?(): boolean | null
   /** The names have the parts that Java has in its offsets. */
   listTables(withViews: boolean): Promise<TableName[]>
   /** Returns no columns if the table does not exist. */

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { SeededRandom } from '../../../../base/random.ts'
 import { skipUnless } from '../../../../testing/requirements.ts'
 import { type ConnectFixture, openConnectFixture, SOON } from '../../testing/connect-fixture.ts'
@@ -138,6 +139,71 @@ describe(
         await connect.call(`DELETE /connectors/${name}`)
       },
     )
+
+    it('waits for the writer of SQLite, whose row can have the time of a committed row', async () => {
+      const writer = new DatabaseSync(path.join(connect.folder, 'late.db'), { timeout: 5_000 })
+      const countRecords = async () => (await connect.read('late')).length
+      writer.exec(`PRAGMA journal_mode = WAL; CREATE TABLE late (id INTEGER PRIMARY KEY, at TIMESTAMP NOT NULL);
+        INSERT INTO late (at) VALUES (datetime('now', '-1 minute'))`)
+      await connect.put('late', {
+        ...WAITING_SOURCE,
+        'connection.url': 'jdbc:sqlite:late.db',
+        mode: 'timestamp',
+      })
+      await expect.poll(countRecords, SOON).toBe(1)
+      writer.exec(`INSERT INTO late (at) VALUES (datetime('now', '+1 second'));
+        BEGIN; INSERT INTO late (at) SELECT max(at) FROM late`)
+      // A source that waits shows no event. After two seconds, a source that does not wait reads the committed row.
+      await sleep(2_500)
+      writer.exec('COMMIT')
+      writer.close()
+      await expect.poll(countRecords, SOON).toBe(3)
+      await connect.call('DELETE /connectors/late')
+    })
+
+    const validate = async (config: object) => {
+      const body = { ...WAITING_SOURCE, name: 'replica', mode: 'incrementing', ...config }
+      return (await connect.call(`PUT /connector-plugins/${body['connector.class']}/config/validate`, body))
+        .text
+    }
+
+    it.for([
+      ['SET GLOBAL read_only = 1', 'SET GLOBAL read_only = 0'],
+      [`CHANGE MASTER TO master_host = '127.0.0.1', master_port = PORT;START SLAVE SQL_THREAD`, 'STOP SLAVE'],
+    ] as const)('refuses to wait on a replica of MariaDB: %s', async ([start, stop]) => {
+      await maria.query(...start.replace('PORT', maria.captureConfig['database.port']).split(';'))
+      const refusal = await validate(maria.jdbcConfig)
+      const ignoring = await validate({ ...maria.jdbcConfig, 'loupe.open.transactions': 'ignore' })
+      await maria.query(stop)
+      expect(refusal).toContain('is a replica')
+      expect(ignoring).toContain('"error_count":0')
+    })
+
+    it('refuses to wait on a standby of PostgreSQL, and for a table of a subscription', async () => {
+      const server = await startPostgres()
+      onTestFinished(server.stop)
+      const config = {
+        ...databases.postgres().config,
+        'connection.url': `jdbc:postgresql://127.0.0.1:${server.port}/copy?user=postgres`,
+      }
+      await server.query('CREATE DATABASE copy')
+      await server.query('CREATE TABLE sale (id int); CREATE PUBLICATION sales FOR TABLE sale')
+      await server.query(`SELECT pg_create_logical_replication_slot('sales', 'pgoutput')`)
+      await server.query('CREATE TABLE sale (id int); CREATE TABLE own (id int)', 'copy')
+      await server.query(
+        `CREATE SUBSCRIPTION sales CONNECTION 'host=127.0.0.1 port=${server.port} dbname=postgres user=postgres password=${POSTGRES_PASSWORD}'
+          PUBLICATION sales WITH (create_slot = false, enabled = false)`,
+        'copy',
+      )
+      const own = { ...config, 'table.whitelist': 'own' }
+      expect(await validate(config)).toContain('is a replica')
+      expect(
+        await validate({ ...config, query: 'SELECT * FROM public.sale', 'topic.prefix': 'sale' }),
+      ).toContain('is a replica')
+      expect(await validate(own)).toContain('"error_count":0')
+      await server.restartAsStandby()
+      expect(await validate(own)).toContain('is a replica')
+    })
 
     it('refuses to wait for transactions that the user may not list', async () => {
       await maria.query(

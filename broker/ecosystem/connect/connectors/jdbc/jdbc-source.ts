@@ -13,6 +13,7 @@ import {
   waitsForTransactions,
 } from './open-transactions.ts'
 import { noteMissingTables } from './polled-tables.ts'
+import { refuseReplica } from './refuse-replica.ts'
 import { TablePoller } from './table-poller.ts'
 
 const ROWS = { group: 'Rows', importance: 'HIGH' } as const
@@ -149,6 +150,12 @@ function isIncluded(table: TableName, settings: Settings): boolean {
   )
 }
 
+function isPolled(table: TableName, settings: Settings): boolean {
+  const query = settings.text('query').toLowerCase()
+  if (query === '') return isIncluded(table, settings)
+  return query.split(/[^\p{L}\d_$]/u).includes(table.at(-1)?.toLowerCase() ?? '')
+}
+
 /** @throws ConfigError if a listed table does not exist, which is more often a typo than a table to come. */
 async function listTables(
   database: Database,
@@ -177,7 +184,11 @@ export const JDBC_SOURCES: readonly SourcePlugin[] = ['confluent', 'aiven'].map(
     checkSettings(settings)
     return checkDatabase(settings, context, {
       access: 'read',
-      check: (database) => waitsForTransactions(settings) && listOpenTransactions(database, settings),
+      check: async (database) => {
+        if (!waitsForTransactions(settings)) return
+        await refuseReplica(database, (table) => isPolled(table, settings))
+        await listOpenTransactions(database, settings)
+      },
     })
   },
   async *read(settings, context) {

@@ -75,13 +75,24 @@ export async function listOpenTransactions(
   database: Database,
   settings: Settings,
 ): Promise<Map<string, string> | null> {
-  // SQLite has one writer at a time.
-  if (database.dialect === 'sqlite') return new Map()
+  const hasTimes = settings.text('mode').includes('timestamp')
+  // SQLite has one writer at a time, whose ids are above all committed ids. But its time can equal that of a committed row.
+  if (database.dialect === 'sqlite') return hasTimes ? listSqliteWriter(database) : new Map()
   const rows =
     database.dialect === 'postgres'
-      ? await database.query(POSTGRES_TRANSACTIONS, [String(settings.text('mode').includes('timestamp'))])
+      ? await database.query(POSTGRES_TRANSACTIONS, [String(hasTimes)])
       : await listInnoDbTransactions(database)
   return rows && new Map(rows.map(([id, session]) => [String(id), String(session ?? '')]))
+}
+
+function listSqliteWriter(database: Database): Map<string, string> {
+  const hasWriter = database.hasWriter?.()
+  if (hasWriter !== null) return new Map(hasWriter ? [['writer', '']] : [])
+  const { name } = OPEN_TRANSACTIONS_SETTING
+  throw new ConfigError(
+    name,
+    `Without write permission for the SQLite file, a poll cannot see an open transaction, and could miss its rows. Grant the permission, or use mode=incrementing. Or set ${name}=ignore, and set timestamp.delay.interval.ms above your longest transaction.`,
+  )
 }
 
 /** The list is current if it shows this very query. `NOW()` is the start of a statement, so only writers matter. */

@@ -8,6 +8,7 @@ import { quoteIdentifier } from '../postgres/postgres-client.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
 
 const BUSY_TIMEOUT_MS = 5_000
+const SQLITE_BUSY = 5
 
 /** The first match in the declared type wins. SQLite's integers always have 64 bits. */
 const KINDS: readonly (readonly [RegExp, ColumnKind])[] = [
@@ -104,6 +105,7 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
       }
     },
     now: async () => String(selectAll(`SELECT datetime('now', 'subsec') AS now`)[0]?.['now']),
+    hasWriter: () => attempt(() => hasWriter(file)),
     listTables: async (withViews) =>
       selectAll(
         `SELECT name FROM sqlite_schema WHERE type IN ('table', ?) AND name NOT GLOB 'sqlite_*' ORDER BY name`,
@@ -128,6 +130,25 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
       return row === undefined ? null : { identity: String(row['rootpage']), hidesRows: false }
     },
     close: async () => connection.close(),
+  }
+}
+
+/** SQLite shows its write lock only to a connection that asks for it. The lock is released at once, and nothing is written. */
+function hasWriter(file: string): boolean | null {
+  try {
+    fs.accessSync(file, fs.constants.W_OK)
+  } catch {
+    return null // SQLite would open the file for reading, and BEGIN IMMEDIATE would succeed without the lock
+  }
+  const connection = new (process.getBuiltinModule('node:sqlite').DatabaseSync)(file)
+  try {
+    connection.exec('BEGIN IMMEDIATE; ROLLBACK')
+    return false
+  } catch (error) {
+    if ((Number(fieldsOf(error)['errcode']) & 0xff) === SQLITE_BUSY) return true
+    throw error
+  } finally {
+    connection.close()
   }
 }
 
