@@ -30,6 +30,7 @@ export const APP_WAYS: readonly Way[] = [
     refuses: {
       ...RECURSION,
       'JSON Schema mixed types': /has no SQL type/,
+      'Protobuf nanoseconds': /digits below a millisecond/,
       'Protobuf unsigned': /too large for BIGINT/,
     },
     changes: LIMITS_OF_COLUMNS,

@@ -39,6 +39,7 @@ import { completeFormats, defaultFormatOf, readFormat } from './source-formats.t
 import { resolveTopic, topicSettingsOf } from './source-topic.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
 import { keepRowVersions } from './table-history.ts'
+import { refuseTruncatedTimes } from './truncated-times.ts'
 import { SINK_PROPERTIES, WithClause } from './with-clause.ts'
 
 /** The effect of a statement that starts a query. `preview` is absent if IF NOT EXISTS skips the statement. */
@@ -136,6 +137,7 @@ export async function createAsSelect(
   if (previous === undefined) await checkWholeTables(sourcesOf(body), context)
   if (existing !== undefined) checkReplacement(existing, sink)
   if (previous !== undefined) checkSameState(previous, plan)
+  await refuseTruncatedTimes(body, context, previous && existing)
   const id =
     previous?.id ?? `${kind === 'STREAM' ? 'CSAS' : 'CTAS'}_${name.toUpperCase()}_${context.commandCount}`
   const query: QueryDefinition = {
@@ -195,6 +197,7 @@ export async function insertSelect(statement: InsertSelect, context: StatementCo
   const plan = planSink(body, sink, { usesTimestampColumn: false })
   checkNoCycle(body, sink)
   await checkWholeTables(sourcesOf(body), context)
+  await refuseTruncatedTimes(body, context)
   const query: QueryDefinition = {
     id,
     kind: 'INSERT',

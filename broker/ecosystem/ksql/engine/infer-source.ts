@@ -15,6 +15,7 @@ import {
   BIGINT,
   BOOLEAN,
   BYTES,
+  containsType,
   DOUBLE,
   decimalOf,
   INTEGER,
@@ -45,6 +46,8 @@ const HINTS = [
   [/\.(data|time)\.Date"/, 'A date is a number of days. FROM_DAYS(CAST(… AS INT)) converts it.'],
 ] as const
 
+const TRUNCATION_HINT = 'TIMESTAMP and TIME keep only the milliseconds of a Protobuf time.'
+
 interface Part {
   readonly format: FormatName
   readonly columns: readonly SqlField[]
@@ -73,10 +76,11 @@ export async function inferSource(
     if (schema === null) return inferPart(payloads, part)
     const format = FORMATS_BY_SCHEMA[schema.type]
     const isKey = part === 'key'
-    return {
-      format,
-      columns: inferColumns(schema, { format, isKey, isUnwrapped: isKey && format !== 'PROTOBUF' }),
-    }
+    const columns = inferColumns(schema, { format, isKey, isUnwrapped: isKey && format !== 'PROTOBUF' })
+    const truncatesTimes =
+      format === 'PROTOBUF' &&
+      containsType(structOf(columns), ({ kind }) => kind === 'TIMESTAMP' || kind === 'TIME')
+    return { format, columns, ...(truncatesTimes && { hints: [TRUNCATION_HINT] }) }
   }
   return { key: await readPart('key'), value: await readPart('value') }
 }

@@ -2,6 +2,7 @@
 import type { RunOptions } from '../../streams/index.ts'
 import { PARTIAL_TABLES_SETTING } from '../engine/check-whole-tables.ts'
 import type { Properties } from '../engine/index.ts'
+import { TRUNCATE_SETTING } from '../engine/truncated-times.ts'
 import { CHANGED_COLUMN_SETTING, ROUND_SETTING } from '../formats/captured-columns.ts'
 import { suggestName } from '../language/suggest-name.ts'
 import { COUNT_CHANGES_SETTING } from '../plan/count-rows-once.ts'
@@ -19,6 +20,7 @@ const CHOICES = {
   [COUNT_CHANGES_SETTING]: ['false', 'true'],
   [EXACT_TEXT_SETTING]: ['false', 'true'],
   [ROUND_SETTING]: ['false', 'true'],
+  [TRUNCATE_SETTING]: ['false', 'true'],
   [CHANGED_COLUMN_SETTING]: ['stop', 'renamed', 'replaced'],
 } as const
 
