@@ -56,7 +56,7 @@ export class FieldReader {
   /** A rule of masking can depend on any part of the text, so nothing is left out before it. */
   #readMasked(record: MaskedView): string | null {
     this.#wholeReader ??= new FieldReader({ ...this.#options, selection: null })
-    const { original, masker } = record
+    const { original } = record
     const text = original instanceof DecodedRecord ? this.#wholeReader.readEncoded(original.decoder) : null
     this.otherNames = original instanceof DecodedRecord ? this.#wholeReader.otherNames : undefined
     // The view hides a text with control characters as binary, but Avro shows a field of bytes in that way.
@@ -65,7 +65,7 @@ export class FieldReader {
       text ?? (decoded !== null && 'text' in decoded && decoded.key !== undefined ? decoded.text : null)
     return wholeText === null
       ? (record[this.#options.part]()?.toString() ?? null)
-      : masker.mask(wholeText, decoded)
+      : record.maskText(this.#options.part, wholeText)
   }
 
   /** Reads the current record of the decoder. Returns null if the usual text of the payload must do. */

@@ -1,3 +1,4 @@
+import { MASK } from '#broker/base/mask'
 import { LONG_BYTES } from '#broker/base/units'
 import type { MaskContext, Masker } from '#broker/serde/masker'
 import { RecordView } from '#broker/wire/record'
@@ -21,13 +22,14 @@ export class MaskedView extends RecordView {
   /** Where masking has hidden something in this record. */
   readonly changes: { readonly key: boolean; readonly value: boolean; readonly headers: readonly string[] }
   readonly original: RecordView
-  readonly masker: Masker
+  readonly #masker: Masker
   readonly #headers: ReturnType<RecordView['headers']>
+  readonly #lastTexts: Partial<Record<PayloadPart, { readonly text: string; readonly masked: string }>> = {}
 
   constructor(record: RecordView, masker: Masker) {
     super()
     this.original = record
-    this.masker = masker
+    this.#masker = masker
     const mask = (bytes: Buffer | null, decoded: MaskContext | null = null) =>
       bytes && masker.maskBytes(bytes, decoded)
     const differs = (masked: Buffer | null, bytes: Buffer | null | undefined) =>
@@ -61,5 +63,16 @@ export class MaskedView extends RecordView {
 
   override headers(): ReturnType<RecordView['headers']> {
     return this.#headers
+  }
+
+  /** Masks a text of a part, such as the one with its schema's defaults. Most of a search's time is masking, so no text is masked twice. */
+  maskText(part: PayloadPart, text: string): string {
+    const last = this.#lastTexts[part]
+    if (last?.text === text) return last.masked
+    const shown = this[part]()?.toString() ?? MASK
+    const isShown = shown !== MASK && this.original[part]()?.toString() === text
+    const masked = isShown ? shown : this.#masker.mask(text, findDecoded(this.original, part))
+    this.#lastTexts[part] = { text, masked }
+    return masked
   }
 }
