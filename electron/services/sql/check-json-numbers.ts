@@ -5,23 +5,21 @@ import { isExactDouble } from './csv-column.ts'
 import type { ReaderCall, ReaderColumn, ReaderCorrection } from './file-readers.ts'
 import { guardRoundedColumns, type RoundedField } from './guard-rounded-columns.ts'
 
-const LAYOUT_OPTION = /^(format|compression|ignore_errors|maximum_object_size)$/
 /** A DOUBLE keeps every shorter number. */
 const LONG_NUMBER = /(?:^|[:[,])\s*-?(\d[\d.]{15,}(?:[eE][+-]?\d+)?)(?=\s*(?:[,\]}]|$))/g
 const DOUBLE_DIGITS = 17
 
-/** Returns null if the call chooses the types. */
-export async function checkJsonNumbers(call: ReaderCall): Promise<ReaderCorrection | null> {
-  if (call.options.has('columns')) return null
-  const layout = [...new Map([['format', "'auto'"], ...call.options])]
-    .filter(([name]) => LAYOUT_OPTION.test(name))
-    .map(([name, value]) => `, ${name} = ${value}`)
-  const source = `read_json_objects(${call.files}${layout.join('')})`
-  const candidates = String.raw`(SELECT json FROM ${source} WHERE regexp_matches(json, '(^|[:\[,])\s*-?\d[\d.]{15}'))`
-  // The types need another read of all rows, which most files are spared.
-  if ((await call.describe(source)).length === 0) return null
-  if ((await call.connection.run(`FROM ${candidates} LIMIT 1`)).rowCount === 0) return null
-  const columns = (await call.describe(call.print())).filter(({ type }) => String(type).includes('DOUBLE'))
+/** Finds the documents that can contain such a number. */
+export const MAY_ROUND_NUMBER = String.raw`(^|[:\[,])\s*-?\d[\d.]{15}`
+
+/** `source` reads the documents of the files as texts. */
+export async function checkJsonNumbers(
+  call: ReaderCall,
+  source: string,
+  allColumns: readonly ReaderColumn[],
+): Promise<ReaderCorrection | null> {
+  const candidates = `(SELECT json FROM ${source} WHERE regexp_matches(json, '${MAY_ROUND_NUMBER}'))`
+  const columns = allColumns.filter(({ type }) => String(type).includes('DOUBLE'))
   if (columns.length === 0) return null
   const fields = new Map<string, RoundedField>()
   for await (const rows of (await call.connection.stream(`FROM ${candidates}`)).yieldRows())

@@ -2,7 +2,7 @@
 import type { DuckDBConnection, DuckDBType } from '@duckdb/node-api'
 import type { Caveat } from '#contract/caveat'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
-import { checkJsonNumbers } from './check-json-numbers.ts'
+import { checkJsonValues } from './check-json-values.ts'
 import { checkParquetNumbers } from './check-parquet-numbers.ts'
 import { chooseCsvTypes } from './choose-csv-types.ts'
 import { parseQuery, printQuery } from './query-tree.ts'
@@ -46,7 +46,7 @@ export interface ReaderCorrection {
 
 const CHECKS: Readonly<Record<string, (call: ReaderCall) => Promise<ReaderCorrection | null>>> = {
   read_csv: chooseCsvTypes,
-  read_json: checkJsonNumbers,
+  read_json: checkJsonValues,
   read_parquet: checkParquetNumbers,
 }
 

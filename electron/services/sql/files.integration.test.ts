@@ -311,13 +311,36 @@ it('reads a file in the operand of CASE', async () => {
 })
 
 it.each([
-  ['2024-01-01T10:00:00.123456789+02:00', 'cut off the nanoseconds'],
-  ['2024-01-01T10:00:00.123456000Z', null],
-  ['infinity', 'as a wrong date'],
-  ['1-2-3', 'guesses the order'],
-])('says whether DuckDB can change the text %s of a JSON file', async (value, note) => {
-  const { notes } = await query(`{"epoch":"${value}"}`, "FROM 'a.json'", 'a.json')
-  expect(notes).toEqual(note === null ? [] : [expect.stringContaining(note)])
+  ['10:00:00.123456789', 0],
+  ['infinity', 0],
+  ['03-04-24', 3],
+  ['03-04-2024 10:00:00', 3],
+])('keeps %s in a JSON file, and the types of the other fields', async (value, noteCount) => {
+  const day = '2024-03-04'
+  const line = (mixed: unknown) =>
+    JSON.stringify({ epoch: value, 'a "b"': [{ at: value, day }], s: { "it's": value }, day, mixed })
+  const columns = `epoch, "a ""b"""[1].at, s."it's", typeof("a ""b"""[1].day), typeof(day), typeof(mixed)`
+  for (const table of ["'a.json'", "read_json('a.js*', filename = true)"]) {
+    const { rows, notes } = await query(
+      `${line(1)}\n${line([1])}`,
+      `SELECT ${columns} FROM ${table}`,
+      'a.json',
+    )
+    expect(rows[0], table).toEqual([value, value, value, 'DATE', 'DATE', 'JSON'])
+    expect(notes).toHaveLength(noteCount)
+  }
+  expect((await query(`["${value}"]`, "FROM 'a.json'", 'a.json')).rows).toEqual([[value]])
+})
+
+it('keeps the nanoseconds of a JSON file, and compares its times as instants', async () => {
+  const toLines = (...times: string[]) => times.map((time) => JSON.stringify({ time })).join('\n')
+  const lines = toLines('2024-01-01T10:00:00.000000001+02:00', '2024-01-01T09:00:00.000000001Z')
+  const text = `SELECT hour(time), time FROM 'a.json' WHERE time BETWEEN '2024-01-01 10:30:00+02:00' AND now()`
+  expect((await query(lines, text, 'a.json')).rows).toEqual([
+    ['9', expect.stringContaining('09:00:00.000000001')],
+  ])
+  const times = ['2024-01-01T09:00:00.000000001Z', '0001-01-01T00:00:00Z']
+  expect((await query(toLines(...times), "FROM 'a.json'", 'a.json')).rows.flat()).toEqual(times)
 })
 
 it.each(["'wide.parquet'", "read_parquet('wide*.parquet')"])(

@@ -3,7 +3,7 @@
 import fs from 'node:fs/promises'
 import { decompress } from '#broker/wire/compression/codec'
 import { OutputTooLargeError } from '#broker/wire/compression/malformed'
-import { approximate, withSubject } from '#contract/caveat'
+import { withSubject } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { Encoding } from '#contract/logic/text/text-encoding'
@@ -41,14 +41,7 @@ export async function loadFile(
       select: `FROM ${buildReaderCall(file, name, name.includes('=') ? '' : NO_PARTITIONS) ?? quoteStringLiteral(file)}`,
       columnNames: [],
       files: [],
-      caveats: isCsv
-        ? []
-        : [
-            approximate(
-              'assumed',
-              `${name} is larger than ${MAX_FILE_MIB} MiB, so Loupe did not check its dates.`,
-            ),
-          ],
+      caveats: [],
     }
   const text = isCsv ? decodeCsv(name, bytes, encoding) : decodeTextFile(name, bytes)
   const loading = isCsv
@@ -96,20 +89,10 @@ async function loadJson(text: string, copyFile: string, signal: AbortSignal): Pr
     )
   if (/,\s{0,80}\]$/.test(text.trimEnd().slice(-100))) parseJsonFile(text)
   await fs.writeFile(copyFile, text, { signal })
-  const date = /[:[,]\s*"(\d\d?-\d\d?-\d\d?(\d\d)?)( [\d:.]+( [AP]M)?)?"/.exec(text)?.[1]
-  const dateWord = /[:[,]\s*"(-?infinity|epoch)"(?!\s*:)/i.exec(text)?.[1]
-  const longTime = /[:[,]\s*"(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\.\d{6}0{0,2}[1-9][\d:+Z-]{0,9})"/.exec(
-    text,
-  )?.[1]
-  const advice = "To keep it as text, pass columns = {name: 'VARCHAR', …} to read_json."
   return {
     select: `FROM ${buildReaderCall(copyFile, '.json', NO_PARTITIONS)}`,
     columnNames: [],
     files: [copyFile],
-    caveats: [
-      date && `DuckDB guesses the order of day, month and year in “${date}”. ${advice}`,
-      dateWord && `DuckDB can read “${dateWord}” as a wrong date. ${advice}`,
-      longTime && `DuckDB can cut off the nanoseconds of “${longTime}”. ${advice}`,
-    ].flatMap((note) => (note ? approximate('converted', note) : [])),
+    caveats: [],
   }
 }
