@@ -10,6 +10,9 @@ import { restoreExportedText } from './exported-text.ts'
 import type { ReaderCall, ReaderCorrection } from './file-readers.ts'
 
 const TYPE_OPTION = /^(all_varchar|columns|(column_|d)?types|auto_type_candidates|sample_size)$/
+const FALSE = /false|'f'|^0$/i
+/** Without it, DuckDB drops the columns that only later files have, and applies `types` by the positions in the first file. */
+const UNION = { union_by_name: 'true' }
 /** The values of these rows are the examples in notes, and reveal version numbers. */
 const EXAMPLE_ROW_COUNT = 1_000
 
@@ -17,14 +20,18 @@ const EXAMPLE_ROW_COUNT = 1_000
 export async function chooseCsvTypes(call: ReaderCall): Promise<ReaderCorrection | null> {
   const { connection, options, usedNames } = call
   const hasOption = (pattern: RegExp) => options.keys().some((name) => pattern.test(name))
-  if (hasOption(TYPE_OPTION)) return null
-  const guessedColumns = await call.describe(call.print())
-  const textSource = call.print({ all_varchar: 'true' })
+  if (hasOption(TYPE_OPTION) || FALSE.test(options.get('union_by_name') ?? '')) return null
+  const guessedColumns = await call.describe(call.print(UNION))
+  const textSource = call.print({ ...UNION, all_varchar: 'true' })
   const textColumns = await call.describe(textSource)
+  const fileColumns = await call.describe(
+    call.print({ ...UNION, all_varchar: 'true', filename: 'false', hive_partitioning: 'false' }),
+  )
   const columns = guessedColumns
     .map(({ name, type }) => ({ name, guess: String(type), values: new CsvColumn() }))
     // A column that keeps its type comes from a folder name.
     .filter((_, index) => String(textColumns[index]?.type) === 'VARCHAR')
+    .filter(({ name }) => fileColumns.some((column) => column.name === name))
     .filter(({ name }) => usedNames?.includes(name.toLowerCase()) ?? true)
     .filter(({ guess }) => !(guess === 'DATE' && hasOption(/^date_?format$/)))
     .filter(({ guess }) => !(guess.startsWith('TIMESTAMP') && hasOption(/^timestamp_?format$/)))
@@ -54,7 +61,7 @@ export async function chooseCsvTypes(call: ReaderCall): Promise<ReaderCorrection
   const expressions = new Map<string, string>()
   const caveats: Caveat[] = []
   for (const column of columns) {
-    const { name, guess, values } = column
+    const { name, values } = column
     const versionNote = versionNotes.get(name)
     const { expression, note } = versionNote
       ? { expression: '', note: versionNote }
@@ -67,16 +74,20 @@ export async function chooseCsvTypes(call: ReaderCall): Promise<ReaderCorrection
       ? values.chooseType(textOf(column), ',').expression
       : type === 'VARCHAR' && restoreExportedText(name, names)
     if (replacement) expressions.set(name, replacement)
-    // In a union, each file has its own guess.
-    if (type !== guess || options.has('union_by_name')) types.push(`${quoteStringLiteral(name)}: '${type}'`)
+    // Each file has its own guess, so an unchanged type is needed too.
+    types.push(`${quoteStringLiteral(name)}: '${type}'`)
     if (note)
       caveats.push({
         ...approximate('assumed', `The column ${name} ${note}`),
         ...(castType === undefined && { data: { textColumn: [name] } }),
       })
   }
-  if (types.length + expressions.size === 0) return null
-  return { options: types.length === 0 ? {} : { types: `{${types.join(', ')}}` }, expressions, caveats }
+  if (guessedColumns.length === 0) return null
+  return {
+    options: { ...UNION, ...(types.length > 0 && { types: `{${types.join(', ')}}` }) },
+    expressions,
+    caveats,
+  }
 }
 
 /** Replaces a common number or time with another that needs the same type, so that few values are distinct. */
@@ -88,6 +99,8 @@ function representativeSql(text: string): string {
     WHEN ${matches(String.raw`-?(0|[1-9]\d{0,17})`)} THEN repeat('9', least(strlen(${text}), 18))
     WHEN strlen(${text}) <= 16 AND ${matches(String.raw`-?(0|[1-9]\d*)\.\d+`)}
       THEN repeat('9', strpos(${text}, '.') - 1) || '.' || repeat('9', strlen(${text}) - strpos(${text}, '.'))
+    WHEN ${matches(String.raw`-?(0|[1-9]\d*)\.\d\d+`)} AND TRY_CAST(${text} AS DOUBLE)::VARCHAR = ${text}
+      THEN rpad('1', strpos(${text}, '.')::INT - 1, '0') || '.' || repeat('0', strlen(${text}) - strpos(${text}, '.'))
     WHEN ${matches(dateTime)} AND ${isValid('TIMESTAMP')} THEN '2000-01-01 00:00:00'
     WHEN ${matches(String.raw`${dateTime}(Z|[+-]\d\d(:?\d\d)?)`)} AND ${isValid('TIMESTAMP')} THEN '2000-01-01 00:00:00Z'
     WHEN ${matches(String.raw`-?[1-9]\d{18}`)} AND ${isValid('BIGINT')} THEN '9223372036854775807'

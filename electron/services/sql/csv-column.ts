@@ -18,7 +18,7 @@ export interface ColumnType {
   readonly note: string | null
 }
 
-const MAX_DECIMAL_DIGITS = 38
+export const MAX_DECIMAL_DIGITS = 38
 /** A DOUBLE keeps every number with this many digits. */
 const DOUBLE_DIGITS = 15
 /** A column remembers this many values, so that it does not check repeated values, such as dates, again. */
@@ -235,8 +235,12 @@ export class CsvColumn {
 
 /** True if the nearest DOUBLE prints with the same digits as `number`. */
 export function isExactDouble(number: string): boolean {
-  const digitsOf = (text: string) => text.replace(/e.*|\D/gi, '').replace(/^0+|(?<!0)0+$/g, '')
-  return digitsOf(Number(number).toExponential()) === digitsOf(number)
+  return listDigits(Number(number).toExponential()) === listDigits(number)
+}
+
+/** Returns the significant digits of a number. */
+export function listDigits(number: string): string {
+  return number.replace(/e.*|\D/gi, '').replace(/^0+|(?<!0)0+$/g, '')
 }
 
 /** Returns the `strptime` format of the time after a date, or an empty text if there is no time. */

@@ -179,6 +179,8 @@ it.each([
   ['1', '007', 'VARCHAR', '007'],
   ['1', ' 9223372036854775807', 'BIGINT', '9223372036854775807'],
   ['1.5', '89490200001234567891', 'DECIMAL(38,1)', '89490200001234567891.0'],
+  ['0.13436424411240122', '1', 'DOUBLE', '1.0'],
+  ['0.13436424411240122', '9007199254740993', 'DECIMAL(38,17)', '9007199254740993.00000000000000000'],
   ['03/04/24', '05/06/24', 'VARCHAR', '05/06/24'],
   ['03/04/2024', '11/22/2024', 'DATE', '2024-11-22'],
   ['2024-01-01', '2024-01-01 10:00:00', 'TIMESTAMP', '2024-01-01 10:00:00'],
@@ -204,6 +206,21 @@ it.each([
     rows: [[value]],
     notes: [],
   })
+})
+
+it('matches the columns of several CSV files by their names', async () => {
+  const folder = path.join(filesFolder, 'region=eu')
+  fs.mkdirSync(folder)
+  fs.writeFileSync(path.join(folder, '1.csv'), 'id,amount,code\n1234567890123456789,2,x\n')
+  fs.writeFileSync(path.join(folder, '2.csv'), 'code,amount,id,later\n1.50,1.5,1234567890123456771,y\n')
+  for (const table of [
+    "'region=*/*.csv'",
+    "read_csv('region=*/*.csv', union_by_name = true, filename = true)",
+  ])
+    expect((await app.run(`SELECT id, amount, code, later, region FROM ${table} ORDER BY id`)).rows).toEqual([
+      ['1234567890123456771', '1.5', '1.50', 'y', 'eu'],
+      ['1234567890123456789', '2.0', 'x', null, 'eu'],
+    ])
 })
 
 it('follows the formats that a call sets', async () => {
@@ -496,6 +513,9 @@ it.each([
 it.each([
   ['{"n":9007199254740993}\n{"n":1.5}', "FROM 'a.json'", 'contains 9007199254740993'],
   ['[{"n":0.12345678901234567891}]', "FROM read_json('a.json')", "'DECIMAL(38, 20)'"],
+  ['{"n":0.1234567890123456789012}\n{"n":98765432.123456789012}', "FROM 'a.json'", "'DECIMAL(38, 22)'"],
+  ['{"n":1.23456789012345678901e-15}', "FROM 'a.json'", "'DECIMAL(38, 35)'"],
+  ['{"n":1.23456789012345678901e-25}', "FROM 'a.json'", 'would be rounded. To omit'],
   ['{"a":{"n":89490200001234567891}}', "SELECT (a.a.n % 10)::DOUBLE FROM 'a.json'", '"a"."n"::DOUBLE'],
   ['[0.12345678901234567891]', "FROM 'a.json'", 'would be rounded'],
   ['{"s":{"l":[89490200001234567891]}}', "SELECT s.l FROM 'a*.json'", 'contains 89490200001234567891'],
@@ -506,6 +526,13 @@ it.each([
 it.each([
   ['{"s":{"n":9007199254740993,"price":1.5}}', "SELECT s.n, s.price FROM 'a.json'", '9007199254740993,1.5'],
   ['{"s":{"n":89490200001234567891,"price":1.5}}', "SELECT s.price FROM 'a.json'", '1.5'],
+  ['{"n":5789590629128.2812}', "FROM 'a.json'", '5789590629128.281'],
+  ['{"n":8.4668720835137076e-09}', "FROM 'a.json'", '8.466872083513708e-09'],
+  [
+    '{"n":1.23456789012345678901e-15}',
+    "FROM read_json('a.json', columns = {n: 'DECIMAL(38, 35)'})",
+    '0.00000000000000123456789012345678901',
+  ],
   ['{"n":89490200001234567891,"k":1}', "SELECT * EXCLUDE (n) FROM 'a.json'", '1'],
   [
     '{"n":[0.12345678901234567891]}',
