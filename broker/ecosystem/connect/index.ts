@@ -14,6 +14,7 @@ export {
   type Checkpoint,
   checkSharedTopic,
   compareSchemaIds,
+  DEFAULT_EXCLUSIONS,
   decodeCheckpoint,
   decodeHeartbeat,
   decodeOffsetSync,

@@ -18,16 +18,11 @@ import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { ConnectEndpoint } from '../shared/connect/connect-client.ts'
 import { toClientProperties, toRegistryProperties } from './client-properties.ts'
 import type { FoundMirror } from './find-mirrors.ts'
+import { SERVICE_TOPICS, toExclusions } from './to-exclusions.ts'
 import { toRefusals } from './to-refusals.ts'
 import type { Inspection } from './worker-contract.ts'
 
 const LOOPBACK = /(^|\/\/|,)(localhost|127\.0\.0\.1|\[::1\])([:/]|$)/
-/** The registry, Connect and streaming SQL of the target would take copies of these topics for their own state. */
-const SERVICE_TOPICS =
-  '_schemas,connect-(configs|offsets|status),_loupe-.*,_confluent.*,.*ksql_processing_log'
-/** MirrorMaker's default, and the groups of queries, whose offsets are of no use without their state. */
-const SERVICE_GROUPS = 'console-consumer-.*,connect-.*,__.*,_loupe-.*,_confluent.*'
-const DEFAULT_EXCLUDES = String.raw`mm2.*\.internal,.*\.replica,__.*`
 
 export interface Surroundings {
   readonly workerId: ConnectionId
@@ -80,11 +75,10 @@ export function draftMirror(spec: MirrorSpec, surroundings: Surroundings) {
     groups: toList(spec.groups || '.*'),
     isWorkerOnTarget: spec.targetId === workerId,
     settings: {
-      ...(spec.topics === '' ? { 'topics.exclude': `${DEFAULT_EXCLUDES},${SERVICE_TOPICS}` } : {}),
-      ...(spec.groups === '' ? { 'groups.exclude': SERVICE_GROUPS } : {}),
       ...(spec.readsSourceOnly ? { 'offset-syncs.topic.location': 'target' } : {}),
       ...surroundings.clusterIds,
       ...settings,
+      ...toExclusions(spec, settings),
     },
   })
   const refuse = (text: string, fix: string) => findings.push({ level: 'error', text, fix })

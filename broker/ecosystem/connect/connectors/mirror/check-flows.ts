@@ -58,7 +58,10 @@ async function checkFlow(flow: CheckedFlow, runtime: Runtime): Promise<MirrorPro
   const [first] = mistaken
   if (first !== undefined) {
     const rest = mistaken.length > 1 ? ` Further such topics: ${mistaken.length - 1}.` : ''
-    throw new ConnectError(`${flow.name}: ${first.text} ${first.fix}${rest}`)
+    // As in Java, a value in the file replaces the default. Its other patterns match internal topics, which are never copied.
+    const hint =
+      'topics.exclude' in config ? '' : ' That setting replaces its default, so also list .*[.]replica.'
+    throw new ConnectError(`${flow.name}: ${first.text} ${first.fix}${hint}${rest}`)
   }
   const problems = await findTargetProblems(
     { names, config, source, target },

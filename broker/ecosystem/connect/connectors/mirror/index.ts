@@ -27,6 +27,7 @@ export {
   encodeHeartbeat,
   encodeOffsetSync,
 } from './mirror-records.ts'
+export { DEFAULT_EXCLUSIONS } from './mirror-settings.ts'
 export { OffsetTranslator } from './offset-translator.ts'
 export { compareSchemaIds, readRegistrySettings, sampleSchemaIds } from './schema-ids.ts'
 export { checkSharedTopic } from './shared-topics.ts'

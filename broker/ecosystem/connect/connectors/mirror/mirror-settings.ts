@@ -51,8 +51,15 @@ const replicas = (name: string, topics: string, count: number): SettingDefinitio
   doc: `The replicas of ${topics}, at most one per broker.`,
 })
 
-const excludes = (name: string, doc: string, patterns: string): SettingDefinition[] => [
-  { name: `${name}.exclude`, type: 'LIST', default: patterns, doc },
+/** MirrorMaker's defaults of the settings `NAME.exclude`. A value in a config replaces the default. */
+export const DEFAULT_EXCLUSIONS = {
+  topics: String.raw`mm2.*\.internal, .*\.replica, __.*`,
+  groups: 'console-consumer-.*, connect-.*, __.*',
+  'config.properties': String.raw`(follower|leader)\.replication\.throttled\.replicas, message\.timestamp\..*, unclean\.leader\.election\.enable, min\.insync\.replicas`,
+} as const
+
+const excludes = (name: keyof typeof DEFAULT_EXCLUSIONS, doc: string): SettingDefinition[] => [
+  { name: `${name}.exclude`, type: 'LIST', default: DEFAULT_EXCLUSIONS[name], doc },
   { name: `${name}.blacklist`, type: 'LIST', doc: `The former name of ${name}.exclude.` },
 ]
 
@@ -96,7 +103,7 @@ const TOPICS: readonly SettingDefinition[] = [
     importance: 'HIGH',
     doc: 'The names or patterns of the topics to copy.',
   },
-  ...excludes('topics', 'The topics to leave out.', String.raw`mm2.*\.internal, .*\.replica, __.*`),
+  ...excludes('topics', 'The topics to leave out.'),
   {
     name: 'offset-syncs.topic.location',
     default: 'source',
@@ -108,7 +115,7 @@ const TOPICS: readonly SettingDefinition[] = [
 
 const GROUPS: readonly SettingDefinition[] = [
   { name: 'groups', type: 'LIST', default: '.*', importance: 'HIGH', doc: 'The groups to translate.' },
-  ...excludes('groups', 'The groups to leave out.', 'console-consumer-.*, connect-.*, __.*'),
+  ...excludes('groups', 'The groups to leave out.'),
 ]
 
 const COPIES_HEARTBEATS = flag('heartbeats.replication.enabled', 'Whether heartbeats are always copied.')
@@ -126,11 +133,7 @@ export const SOURCE_SETTINGS: readonly SettingDefinition[] = [
   replicas('replication.factor', 'a new topic', 2),
   ...periodic('refresh.topics', 'Whether new topics and partitions are found.', 5),
   ...periodic('sync.topic.configs', 'Whether changed topic configs are copied.', 60),
-  ...excludes(
-    'config.properties',
-    'The topic configs to leave out.',
-    String.raw`(follower|leader)\.replication\.throttled\.replicas, message\.timestamp\..*, unclean\.leader\.election\.enable, min\.insync\.replicas`,
-  ),
+  ...excludes('config.properties', 'The topic configs to leave out.'),
   {
     name: 'use.defaults.from',
     default: 'target',
