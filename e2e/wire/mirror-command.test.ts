@@ -1,6 +1,7 @@
 /** `loupe mirror` with a hub and two spokes, of which the hub and one spoke are secured. */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { createClientRuntime, fromJavaProperties, KafkaClient, type RunningCluster } from '#broker'
+import { encodeHeartbeat } from '#broker/ecosystem/connect/connectors/mirror/index'
 import { SOON } from '#broker/ecosystem/connect/testing/connect-fixture'
 import {
   createTopic,
@@ -175,9 +176,22 @@ it('refuses a new flow that would take a topic for a copy, but restarts a flow t
     startMirror(fileWith(`${flow}.enabled = true`, 'topics = eu.*'), '--dry-run').whenExited
   expect(await run('south->north')).toEqual({
     code: 1,
-    output: expect.stringMatching(/eu.north.sales would not be copied.*another alias/),
+    output: expect.stringMatching(/eu.north.sales would not be copied.*another alias.*replaces its default/),
   })
   expect((await run('south->hub')).code).toBe(0)
+})
+
+it('does not take the copied heartbeats of another mirror for records with schema ids', async () => {
+  const file = fileWith('south->north.enabled = true', 'topics = .*heartbeats')
+  await createTopic(south.client, 'east.heartbeats')
+  const heartbeat = encodeHeartbeat({ sourceAlias: 'south', targetAlias: 'east', timestampMs: Date.now() })
+  await south.client.producer().send({ topic: 'east.heartbeats', ...heartbeat })
+  expect(await startMirror(file, '--dry-run').whenExited).toMatchObject({ code: 0 })
+
+  await createTopic(south.client, 'devices.heartbeats')
+  const avro = Buffer.from([0, 0, 0, 0, 1, 2, 2, 2, 2, 2])
+  await south.client.producer().send({ topic: 'devices.heartbeats', key: avro, value: avro })
+  expect((await startMirror(file, '--dry-run').whenExited).output).toContain('ids in devices.heartbeats')
 })
 
 it('exits when its only flow has failed for good', async () => {

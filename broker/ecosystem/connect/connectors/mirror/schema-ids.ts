@@ -8,7 +8,9 @@ import { listTopicSubjects } from '../../../../registry-client/subject-name.ts'
 import type { RecordView } from '../../../../wire/record.ts'
 import { type Config, splitList } from '../../settings.ts'
 import type { CheckedSide } from './checked-sides.ts'
+import { HEARTBEATS_TOPIC } from './mirror-names.ts'
 import type { MirrorProblem } from './mirror-problem.ts'
+import { decodeHeartbeat } from './mirror-records.ts'
 
 const SAMPLE_RECORDS = 20
 const MAX_SAMPLED_PARTITIONS = 200
@@ -131,7 +133,7 @@ export async function sampleSchemaIds(source: CheckedSide, partitions: readonly 
   )
   const idsByTopic = new Map(sampled.map(({ topic }) => [topic, new TopicSchemaIds()]))
   await source.read(ranges, (record, topic) => {
-    idsByTopic.get(topic)?.add(record)
+    if (!isHeartbeat(record, topic)) idsByTopic.get(topic)?.add(record)
     return true
   })
   const uses = new Map(
@@ -148,6 +150,14 @@ export async function sampleSchemaIds(source: CheckedSide, partitions: readonly 
     likelyTopics: [...idsByTopic].flatMap(([topic, { seemsToHaveIds }]) => (seemsToHaveIds ? topic : [])),
     limits: limits.filter((text) => text !== false),
   }
+}
+
+/** The value of a heartbeat starts like the id 1. The name alone does not decide, because a user's topic can end in the same way. */
+function isHeartbeat({ bytes, keyStart, keyEnd, valueStart, valueEnd }: RecordView, topic: string): boolean {
+  if (!topic.endsWith(HEARTBEATS_TOPIC) || keyStart < 0 || valueStart < 0) return false
+  const [key, value] = [bytes.subarray(keyStart, keyEnd), bytes.subarray(valueStart, valueEnd)]
+  // A key with a schema id decodes as an empty alias.
+  return Boolean(decodeHeartbeat({ key, value })?.sourceAlias)
 }
 
 function readId(bytes: Buffer, start: number, end: number): number {
