@@ -152,8 +152,9 @@ it('refuses a target that would be wrong, and warns about a smaller size limit',
 })
 
 it('leaves out the topics of services, and refuses one that the user names', async () => {
-  const { topics } = await app.services.mirror.plan({ ...worker, spec: { ...spec, topics: '' } }, context)
-  expect(topics.map(({ topic }) => topic)).toEqual(['big', 'orders'])
+  const all = { ...spec, topics: '', settings: 'topics.exclude=big' }
+  const { topics } = await app.services.mirror.plan({ ...worker, spec: all }, context)
+  expect(topics.map(({ topic }) => topic)).toEqual(['orders'])
   expect(await plan({ topics: '_schemas' })).toContain('error: _schemas contains the state of a service')
 })
 
@@ -439,6 +440,7 @@ it('accounts for replaced topics, skipped topics, and records behind an open tra
   await east.create('x.west.sales')
   const next = { ...changes, name: 'y', sourceAlias: 'y', topics: 'x.west.sales' }
   await expect.poll(() => plan(next), POLL).toContain('error: x.west.sales would not be copied')
+  expect(await plan(next)).not.toContain('No topic')
   expect(await plan({ ...next, targetAlias: 'dr' })).not.toContain('error')
   const lags = async () => (await status(x)).topics.map(({ partitions }) => partitions[0]?.lagRecords)
   await expect.poll(lags, POLL).toEqual([0, 0, 0, 0])

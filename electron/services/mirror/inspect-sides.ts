@@ -46,7 +46,7 @@ export async function inspectSides(view: MirrorView): Promise<Inspection> {
   const otherTopics = new Map(source.metadata.topics)
   for (const { topic } of mistaken) otherTopics.delete(topic)
   const warnings = [
-    ...(topics.length === 0
+    ...(topics.length === 0 && mistaken.length === 0
       ? [`No topic of ${call.source.name} matches yet.`]
       : names.explainAbsentTopics(source.metadata.topics)),
     ...names.explainSkippedTopics(otherTopics, target.metadata.topics),
