@@ -17,6 +17,8 @@ export interface ChangeDialogProps {
   readonly confirmLabel: string
   /** The changes to apply. Empty while the user has not changed anything. */
   readonly changes: readonly ClusterChange[]
+  /** The changes whose risks the dialog shows, if they are known before the form is complete. Default: `changes`. */
+  readonly draftChanges?: readonly ClusterChange[]
   /**
    * A validation error. While it is set, the user cannot apply the changes. The dialog shows the error only after the
    * user first tries to confirm.
@@ -89,7 +91,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
       onConfirm={submit}
     >
       {children}
-      <ChangeRisks changes={changes} />
+      <ChangeRisks changes={props.draftChanges ?? changes} />
     </ConfirmDialog>
   )
 }

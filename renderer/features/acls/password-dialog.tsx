@@ -29,16 +29,16 @@ export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
   const problem = isNameTaken
     ? `${name} already exists. Select “Change password” in its menu.`
     : missingInputMessage
+  const changes = mechanisms.map(
+    (mechanism) => ({ type: 'setPassword', user: name, mechanism, password }) as const,
+  )
   return (
     <ChangeDialog
       name="acls/password"
       title={title}
       confirmLabel={title}
-      changes={
-        problem === null
-          ? mechanisms.map((mechanism) => ({ type: 'setPassword', user: name, mechanism, password }))
-          : []
-      }
+      changes={problem === null ? changes : []}
+      draftChanges={problem === null || user !== null ? changes : []}
       problem={problem}
       onClose={onClose}
     >
