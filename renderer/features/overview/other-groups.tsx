@@ -44,6 +44,8 @@ export function OtherGroups({ stats, groups, caveats }: OtherGroupsProps) {
     hiddenReason: explainCaveats(caveats, 'topics'),
     isIncomplete: refusal !== null,
   }
+  const emptyCount = (stats ?? []).filter(({ memberCount }) => memberCount === 0).length
+  const noun = emptyCount > noMembers.length ? 'other group' : 'group'
   const lastKnown = hasOutage ? 'Last known: ' : ''
   return (
     <section aria-label="Other consumer groups">
@@ -65,7 +67,7 @@ export function OtherGroups({ stats, groups, caveats }: OtherGroupsProps) {
       <GroupLine
         {...common}
         groups={noMembers}
-        title={`${lastKnown}${plural(noMembers.length, 'group has', 'groups have')} no members`}
+        title={`${lastKnown}${plural(noMembers.length, `${noun} has`, `${noun}s have`)} no members`}
         filter="state:empty"
       />
       {groups?.length === 0 && missingGroupsNote === null && (

@@ -63,8 +63,7 @@ export function StuckPartition({ row, onSkip }: StuckPartitionProps) {
         {data !== undefined && data.recordCount > 0 && (
           <>
             {data.markedCount === 0 ? 'None' : formatInteger(data.markedCount)} of the next{' '}
-            {plural(data.recordCount, 'record')}{' '}
-            {data.markedCount > 1 ? 'differ from their' : 'differs from its'} neighbours.{' '}
+            {plural(data.recordCount, 'record')} {data.markedCount > 1 ? 'look' : 'looks'} unusual.{' '}
           </>
         )}
         {(data?.hasMore ? limit < MAX_WAITING_RECORDS : hasGrown) && (

@@ -4,7 +4,7 @@ import { renderWithClient } from '../../../testing/render-with-client.tsx'
 import { StuckTab } from './stuck-tab.tsx'
 
 const PLACE = { topic: 'orders', partition: 2 }
-const VERDICT = { kind: 'stuck', cause: 'restarts', reason: '', delay: exactFigure(60, 0) }
+const VERDICT = { kind: 'stuck', cause: 'passedOver', reason: 'evidence', delay: exactFigure(60, 0) }
 const PAYLOAD = { text: '{', format: 'string', sizeBytes: 1 }
 /** The tab reads only these fields of each answer. */
 const partly = (value: object) => value as never
@@ -58,6 +58,8 @@ it('selects no record without a mark, and skips up to the one that the user sele
   const onSkip = vi.fn()
   const screen = await renderTab({ brokenOffsets: [], onSkip })
   await expect.element(screen.getByRole('button', { name: 'Skip this record…' })).toBeDisabled()
+  await expect.element(screen.getByText(/^The group is stuck\./)).toBeVisible()
+  await expect.element(screen.getByText(/None of the next 3 records looks unusual/)).toBeVisible()
   await screen.getByText('2 @ 7').click()
   await screen.getByRole('button', { name: 'Skip 2 records…' }).click()
   await expect.element(screen.getByText(/DLT exists/)).toBeVisible()

@@ -15,7 +15,9 @@ const HEADLINES: Readonly<Record<VerdictKind, string>> = {
   keepsUp: 'The group keeps up',
 }
 
-export function describeVerdict({ kind, reason }: GroupVerdict): string {
+export function describeVerdict({ kind, cause, reason }: GroupVerdict): string {
+  // This reason is only the evidence, and would read as the cause.
+  if (cause === 'passedOver') return `${HEADLINES[kind]}.`
   const subject = /^(has|is|commits|consumes|catches) /.test(reason) ? 'it ' : ''
   return `${HEADLINES[kind]}${reason && `: ${subject}${reason}`}.`
 }
