@@ -2,8 +2,8 @@
 import type { DuckDBType } from '@duckdb/node-api'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
 import { isExactDouble, listDigits, MAX_DECIMAL_DIGITS } from './csv-column.ts'
-import type { ReaderCall, ReaderColumn, ReaderCorrection } from './file-readers.ts'
 import { guardRoundedColumns, type RoundedField } from './guard-rounded-columns.ts'
+import type { ReaderCall, ReaderColumn, ReaderCorrection } from './reader-call.ts'
 
 /** A DOUBLE keeps every shorter number. */
 const LONG_NUMBER = /(?:^|[:[,])\s*-?(\d[\d.]{15,}(?:[eE][+-]?\d+)?)(?=\s*(?:[,\]}]|$))/g

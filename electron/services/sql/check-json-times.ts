@@ -2,7 +2,7 @@
 import type { DuckDBType } from '@duckdb/node-api'
 import { approximate } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import type { ReaderCall, ReaderColumn, ReaderCorrection } from './file-readers.ts'
+import type { ReaderCall, ReaderColumn, ReaderCorrection } from './reader-call.ts'
 
 const NO_ISO_DATE = String.raw`"\d\d?-\d\d?-\d[^"]*"|"(?i:-?inf|-?infinity|epoch)"`
 const NANOSECONDS = String.raw`:\d\d\.\d{6}0{0,2}[1-9]`

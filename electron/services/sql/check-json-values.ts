@@ -1,7 +1,7 @@
 /** Corrects the types that DuckDB chooses for JSON files, if these would change a value. */
 import { checkJsonNumbers, MAY_ROUND_NUMBER } from './check-json-numbers.ts'
 import { checkJsonTimes, MAY_CHANGE_TIME } from './check-json-times.ts'
-import type { ReaderCall, ReaderCorrection } from './file-readers.ts'
+import type { ReaderCall, ReaderCorrection } from './reader-call.ts'
 
 const LAYOUT_OPTION = /^(format|compression|ignore_errors|maximum_object_size)$/
 

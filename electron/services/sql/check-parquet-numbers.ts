@@ -1,5 +1,5 @@
-import type { ReaderCall, ReaderCorrection } from './file-readers.ts'
 import { guardRoundedColumns } from './guard-rounded-columns.ts'
+import type { ReaderCall, ReaderCorrection } from './reader-call.ts'
 
 /**
  * Guards the decimals with more than 38 digits, which DuckDB reads only as DOUBLE. Also guards each column that is FLOAT or

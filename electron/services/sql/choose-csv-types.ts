@@ -7,7 +7,7 @@ import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-tex
 import { describeVersions } from '#contract/logic/text/column-spelling'
 import { CsvColumn } from './csv-column.ts'
 import { restoreExportedText } from './exported-text.ts'
-import type { ReaderCall, ReaderCorrection } from './file-readers.ts'
+import type { ReaderCall, ReaderCorrection } from './reader-call.ts'
 
 const TYPE_OPTION = /^(all_varchar|columns|(column_|d)?types|auto_type_candidates|sample_size)$/
 const FALSE = /false|'f'|^0$/i

@@ -1,11 +1,12 @@
 /** Checks the calls in which DuckDB reads files and chooses their types, and corrects the calls that would change values. */
-import type { DuckDBConnection, DuckDBType } from '@duckdb/node-api'
+import type { DuckDBConnection } from '@duckdb/node-api'
 import type { Caveat } from '#contract/caveat'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
 import { checkJsonValues } from './check-json-values.ts'
 import { checkParquetNumbers } from './check-parquet-numbers.ts'
 import { chooseCsvTypes } from './choose-csv-types.ts'
 import { parseQuery, printQuery } from './query-tree.ts'
+import type { ReaderCall, ReaderCorrection } from './reader-call.ts'
 import { findReader } from './reader-options.ts'
 import {
   allNodes,
@@ -16,33 +17,6 @@ import {
   usedValueFields,
 } from './syntax-tree.ts'
 import { replaceNodes } from './tree-edits.ts'
-
-export interface ReaderColumn {
-  readonly name: string
-  readonly type: DuckDBType
-}
-
-export interface ReaderCall {
-  readonly connection: DuckDBConnection
-  /** The SQL of the first argument. */
-  readonly files: string
-  /** The SQL of each option's value, by lower-case name. */
-  readonly options: ReadonlyMap<string, string>
-  /** Returns the call with further options, which replace those of the same name. */
-  readonly print: (options?: Readonly<Record<string, string>>) => string
-  /** Returns no columns if the call is invalid or depends on its surroundings. The statement then reports the error. */
-  readonly describe: (source: string) => Promise<ReaderColumn[]>
-  readonly statement: SyntaxNode
-  /** The lower-case names that the statement uses, or null if it can use any column. */
-  readonly usedNames: readonly string[] | null
-}
-
-export interface ReaderCorrection {
-  readonly options?: Readonly<Record<string, string>>
-  /** The expressions that replace columns, by column name. */
-  readonly expressions: ReadonlyMap<string, string>
-  readonly caveats?: readonly Caveat[]
-}
 
 const CHECKS: Readonly<Record<string, (call: ReaderCall) => Promise<ReaderCorrection | null>>> = {
   read_csv: chooseCsvTypes,
