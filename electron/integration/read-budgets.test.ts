@@ -151,6 +151,7 @@ function watch(cluster: ChangingCluster, change: Partial<TopicsScan>) {
     newestMs: 0,
     progress: null as Progress | null,
     notes: new Set<string>(),
+    timesMs: [] as number[],
     isDone: false,
   }
   const whenDone = (async () => {
@@ -161,6 +162,7 @@ function watch(cluster: ChangingCluster, change: Partial<TopicsScan>) {
       if (event.type === 'progress') for (const { message } of event.caveats) state.notes.add(message)
       if (event.type !== 'records') continue
       state.count += event.records.length
+      state.timesMs.push(...event.records.map(({ timestampMs }) => Number(timestampMs)))
       state.newestMs = Math.max(
         state.newestMs,
         ...event.records.map(({ timestampMs }) => Number(timestampMs)),
@@ -173,6 +175,38 @@ function watch(cluster: ChangingCluster, change: Partial<TopicsScan>) {
     return whenDone
   }
   return { state, stop }
+}
+
+/** Traces `order-77` in the background. */
+function watchTrace(cluster: ChangingCluster, topics: string[]) {
+  const { records, address } = cluster.openServices()
+  const events = trace(
+    {
+      connectionId: DEFAULT_SCAN_INPUT.connectionId,
+      value: 'order-77',
+      topics,
+      fromMs: null,
+      allowsLarge: false,
+    },
+    {
+      client: cluster.client as never, // safe, because no group has offsets
+      read: (inputs, signal) => records.readTopics({ ...address, inputs }, { signal }),
+      readGroups: async () => ({ groups: [] }) as never,
+      readFormats: async () => AUTOMATIC_FORMATS,
+      runtime: { clock: cluster.clock, random: new SeededRandom(1) },
+      signal: new AbortController().signal,
+    },
+  )
+  const state = { matchCount: 0, caveatCount: 0, waitingFor: '', isDone: false }
+  const whenDone = (async () => {
+    for await (const event of events) {
+      if (event.type === 'matches') state.matchCount += event.records.length
+      if (event.type === 'topic') state.caveatCount += event.caveats.length
+      if (event.type === 'progress') state.waitingFor = event.waitingFor ?? ''
+    }
+    state.isDone = true
+  })()
+  return { state, whenDone }
 }
 
 function createTopic(partitionCount: number) {
@@ -286,6 +320,64 @@ describe('with a broker that does not answer', () => {
   })
 })
 
+describe('after an outage during the fetches', () => {
+  /** The partitions wait for different times between their attempts, so the length decides which one is back first. */
+  const OUTAGES_MS = Array.from({ length: 12 }, (_, index) => 16_000 + 340 * index)
+
+  function createMixedTopic() {
+    const { cluster, logs } = createTopic(3)
+    for (let round = 0; round < 5; round += 1) for (const log of logs) cluster.write(log, 2, SMALL)
+    return cluster
+  }
+
+  /** The brokers fail one after the other, and come back together. */
+  async function interrupt(cluster: ChangingCluster, brokerIds: number[], durationMs: number) {
+    const { client } = cluster
+    const fetchBatches = client.fetchBatches.bind(client)
+    let hasFetched = false
+    client.fetchBatches = async (query) => {
+      if (!hasFetched) for (const id of brokerIds) cluster.downBrokers.add(id)
+      hasFetched = true
+      await delay(cluster.clock, 130 * query.broker)
+      return fetchBatches(query)
+    }
+    await cluster.run(durationMs)
+    cluster.downBrokers.clear()
+  }
+
+  it.for(OUTAGES_MS)('a search keeps its order if the link was away for %i ms', async (durationMs) => {
+    const cluster = createMixedTopic()
+    const { state } = watch(cluster, { filters: [createSearchFilter('order-77')], order: 'oldest' })
+    await interrupt(cluster, [0, 1, 2], durationMs)
+    await cluster.run(10_000, () => state.isDone)
+    const timesMs = cluster.list('t').map(({ timestampMs }) => timestampMs)
+    expect(state.timesMs).toEqual(timesMs.toSorted((a, b) => a - b))
+  })
+
+  it.for(OUTAGES_MS)('a trace has all matches if the link was away for %i ms', async (durationMs) => {
+    const cluster = createMixedTopic()
+    const { state } = watchTrace(cluster, ['t'])
+    await interrupt(cluster, [0, 1, 2], durationMs)
+    await cluster.run(10_000, () => state.isDone)
+    expect(state).toMatchObject({ isDone: true, matchCount: 30, caveatCount: 0 })
+  })
+
+  it.for([
+    [40_000, { matchCount: 30, caveatCount: 0 }],
+    [100_000, { matchCount: 30, caveatCount: 0 }],
+    [160_000, { matchCount: 20, caveatCount: 1 }],
+  ] as const)(
+    'a trace waits up to two minutes for a broker that is away for %i ms',
+    async ([durationMs, expected]) => {
+      const cluster = createMixedTopic()
+      const { state } = watchTrace(cluster, ['t'])
+      await interrupt(cluster, [1], durationMs)
+      await cluster.run(10_000, () => state.isDone)
+      expect(state).toMatchObject({ isDone: true, ...expected })
+    },
+  )
+})
+
 it('a trace of 1,000 small topics needs few requests, and has the matches of the healthy brokers first', async () => {
   const cluster = new ChangingCluster()
   const topics = Array.from({ length: 1_000 }, (_, index) => `t${index}`)
@@ -295,33 +387,7 @@ it('a trace of 1,000 small topics needs few requests, and has the matches of the
     for (const log of cluster.topics.get(topic)?.logs ?? []) cluster.write(log, 1, { value })
   }
   cluster.downBrokers.add(0)
-  const { records, address } = cluster.openServices()
-  const events = trace(
-    {
-      connectionId: DEFAULT_SCAN_INPUT.connectionId,
-      value: 'order-77',
-      topics,
-      fromMs: null,
-      allowsLarge: false,
-    },
-    {
-      client: cluster.client as never, // safe, because no group has offsets
-      read: (inputs, signal) => records.readTopics({ ...address, inputs }, { signal }),
-      readGroups: async () => ({ groups: [] }) as never,
-      readFormats: async () => AUTOMATIC_FORMATS,
-      runtime: { clock: cluster.clock, random: new SeededRandom(1) },
-      signal: new AbortController().signal,
-    },
-  )
-  const state = { matchCount: 0, caveatCount: 0, waitingFor: '', isDone: false }
-  const whenDone = (async () => {
-    for await (const event of events) {
-      if (event.type === 'matches') state.matchCount += event.records.length
-      if (event.type === 'topic') state.caveatCount += event.caveats.length
-      if (event.type === 'progress') state.waitingFor = event.waitingFor ?? ''
-    }
-    state.isDone = true
-  })()
+  const { state, whenDone } = watchTrace(cluster, topics)
   await cluster.run(2_000)
   expect(state.waitingFor).toContain('A broker does not answer')
   expect(state.matchCount).toBe(

@@ -44,7 +44,7 @@ const endOf = ({ batches }: ChangingLog) =>
 export class ChangingCluster {
   readonly clock = new ManualClock()
   topics = new Map<string, { readonly topicId: string; readonly logs: ChangingLog[] }>()
-  /** These refuse connections. */
+  /** These refuse connections. If all do, the link has dropped. */
   readonly downBrokers = new Set<number>()
   readonly counts = { fetchedBytes: 0, requests: 0 }
   #serialNumber = 0
@@ -133,6 +133,7 @@ export class ChangingCluster {
       fresh?: boolean
     }) => {
       if (fresh) await this.#transfer(0)
+      if (fresh && this.downBrokers.size === BROKER_COUNT) throw new KafkaError('NETWORK_EXCEPTION')
       const describe = (name: string) => {
         const { topicId = null, logs = [] } = this.topics.get(name) ?? {}
         const error = topicId === null ? new KafkaError('UNKNOWN_TOPIC_OR_PARTITION') : null

@@ -8,7 +8,8 @@
  *
  * The records of a value are close in time. So the first hit interrupts the large topics, and they all read that time first.
  *
- * Partitions whose broker does not answer are planned in the background, and are searched after the others.
+ * Partitions whose broker does not answer are planned in the background, and are searched after the others. So are
+ * those whose broker stops answering for the rest of a round.
  */
 
 import { systemRuntime } from '#broker'
@@ -22,7 +23,7 @@ import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats, selectCaveats, toFailureCaveat } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
 import { toScanOrder } from '#contract/logic/records/scan-order'
-import { type ReadEvent, type ScanInput } from '#contract/messages'
+import { type ReadEvent, type ScanInput, type ScanRange } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { SEARCH_BUDGET, type SearchBudget } from '#contract/search-plan'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
@@ -36,7 +37,7 @@ import type { TopicEvent } from '../shared/records/topic-events.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
-import { isLargeTopic, planRound } from './plan-round.ts'
+import { isLargeTopic, type Lane, planRound } from './plan-round.ts'
 import { type PlannedTopic, planAwaited, planTrace } from './plan-trace.ts'
 import { TracedValue } from './traced-value.ts'
 
@@ -69,6 +70,8 @@ interface TopicSearch extends Omit<PlannedTopic, 'ranges'> {
   hasReadAhead: boolean
   /** True if the search has ended at its limit of matches. */
   hasMore?: boolean
+  /** Not empty if the last share ran out while all remaining partitions were failing. */
+  failures: readonly Caveat[]
 }
 
 interface ShareOptions {
@@ -81,6 +84,7 @@ interface ShareOptions {
 /** The part of a search in one round. */
 interface Share {
   readonly search: TopicSearch
+  readonly budget: SearchBudget
   progress?: Extract<ReadEvent, { type: 'progress' }>
   hasMatches?: boolean
 }
@@ -180,7 +184,8 @@ class TraceRun {
       .toSorted((a, b) => a.recordCount - b.recordCount)
       .map((topic): TopicSearch => {
         const caveats = topic.problem === null ? [] : [incomplete('unreadable', topic.problem)]
-        return { ...topic, records: [], caveats, wasSearched: false, earlyCount: 0, hasReadAhead: false }
+        const state = { wasSearched: false, earlyCount: 0, hasReadAhead: false }
+        return { ...topic, ...state, records: [], caveats, failures: [] }
       })
     this.#largeSearches = searches.filter(isLargeTopic)
     this.#awaitingSearches = searches.filter(({ awaitedPartitions }) => awaitedPartitions.length > 0)
@@ -193,18 +198,12 @@ class TraceRun {
         this.#addPlans(await whenPlanned)
         endMs += clock.monotonicMs() - startMs
       }
-      const lanes = planRound(readable, findRest()).map(async ({ groups, parallelCount, share }) => {
-        const { signal: firstHit } = this.#firstHit
-        const interrupt = groups[0]?.some(isLargeTopic) && !firstHit.aborted ? firstHit : undefined
-        await inParallel(groups, parallelCount, async (group) => {
-          if (canRead() && !interrupt?.aborted) await this.#readShares(group, { budget: share, interrupt })
-        })
-        const others = groups.filter(([search]) => search?.ranges.length)
-        await inParallel(interrupt?.aborted ? others : [], parallelCount, async (group) => {
-          if (canRead()) await this.#readShares(group, { budget: share, isBrief: true })
-        })
-      })
-      await Promise.all(lanes)
+      const healthy = readable.filter(({ failures }) => failures.length === 0)
+      const roundStartMs = clock.monotonicMs()
+      const lanes = planRound(healthy.length > 0 ? healthy : readable, findRest())
+      await Promise.all(lanes.map((lane) => this.#readLane(lane, canRead)))
+      // Waiting for a broker costs no budget.
+      if (healthy.length === 0) endMs += clock.monotonicMs() - roundStartMs
       searches = searches.filter(
         ({ ranges, awaitedPartitions }) => ranges.length + awaitedPartitions.length > 0,
       )
@@ -218,7 +217,8 @@ class TraceRun {
       search.caveats.push(
         ...describeUnreadable(search.awaitedPartitions.map((partition) => ({ partition, error }))),
       )
-      if (search.ranges.length > 0)
+      if (search.failures.length > 0) search.caveats.push(...search.failures)
+      else if (search.ranges.length > 0)
         search.caveats.push(
           incomplete(
             'limited',
@@ -229,6 +229,21 @@ class TraceRun {
     }
     this.#awaitingSearches = []
     await Promise.all(this.#endings)
+  }
+
+  async #readLane(
+    { groups, parallelCount, share }: Lane<TopicSearch>,
+    canRead: () => boolean,
+  ): Promise<void> {
+    const { signal: firstHit } = this.#firstHit
+    const interrupt = groups[0]?.some(isLargeTopic) && !firstHit.aborted ? firstHit : undefined
+    await inParallel(groups, parallelCount, async (group) => {
+      if (canRead() && !interrupt?.aborted) await this.#readShares(group, { budget: share, interrupt })
+    })
+    const others = groups.filter(([search]) => search?.ranges.length)
+    await inParallel(interrupt?.aborted ? others : [], parallelCount, async (group) => {
+      if (canRead()) await this.#readShares(group, { budget: share, isBrief: true })
+    })
   }
 
   /** Never rejects. */
@@ -270,7 +285,7 @@ class TraceRun {
     const { read, readFormats } = this.#context
     const signal = interrupt ? AbortSignal.any([this.#context.signal, interrupt]) : this.#context.signal
     const timesMs = [...this.#hitTimesMs]
-    const shares = new Map(searches.map((search): [string, Share] => [search.topic, { search }]))
+    const shares = new Map(searches.map((search): [string, Share] => [search.topic, { search, budget }]))
     try {
       const inputs = searches.map(
         async ({ topic, topicId, ranges, records, earlyCount }): Promise<ScanInput> => ({
@@ -344,8 +359,13 @@ class TraceRun {
     search.ranges = []
     search.earlyCount += progress?.ahead?.rowCount ?? 0
     search.hasReadAhead ||= (progress?.ahead?.scannedRecords ?? 0) > 0
+    search.failures = event.type === 'done' && event.reason === 'end' ? listCutWaits(share, event.rest) : []
     if (event.type === 'error') caveats.push(incomplete('unreadable', event.message))
-    else if (event.reason !== 'end' && records.length - search.earlyCount < TRACE_LIMITS.matchesPerTopic)
+    else if (search.failures.length > 0) {
+      search.ranges = [...event.rest]
+      // These partitions can have newer matches than those that were found.
+      search.earlyCount = records.length
+    } else if (event.reason !== 'end' && records.length - search.earlyCount < TRACE_LIMITS.matchesPerTopic)
       search.ranges = [...event.rest]
     else search.hasMore ||= event.reason !== 'end'
     // The next round tries a partition that has failed again, and reports it if it fails again.
@@ -448,6 +468,18 @@ class TraceRun {
 /** The groups of a broker that is known to be silent are reported as missing, and are not worth a wait. */
 function listPassingErrors(results: readonly { readonly error: unknown }[]): unknown[] {
   return results.map(({ error }) => error).filter((error) => !(error instanceof SilentBrokerError))
+}
+
+/**
+ * Returns the caveats of the partitions that a scan has stopped waiting for because its share was spent. A scan that has read
+ * nothing spends no share, so it has waited as long as any read does.
+ */
+function listCutWaits({ search, progress, budget }: Share, rest: readonly ScanRange[]): Caveat[] {
+  // One more attempt is enough. A damaged batch would fail in each.
+  if (search.failures.length > 0) return []
+  if (progress === undefined || progress.scannedBytes === 0 || rest.length === 0) return []
+  const isSpent = progress.elapsedMs >= budget.durationMs || progress.scannedBytes >= budget.sizeBytes
+  return isSpent ? progress.caveats.filter(({ code }) => code === 'unreadable') : []
 }
 
 function toTopicEvent(topic: string, caveats: readonly Caveat[]): Extract<TraceEvent, { type: 'topic' }> {

@@ -60,6 +60,8 @@ export class TopicCursors {
   readonly #openingPartitions = new Set<number>()
   /** The cursors whose last failure can pass, with its message. */
   readonly #outages = new Map<PartitionCursor, string>()
+  /** When the cluster first answered a request for metadata while a cursor was failing. */
+  readonly #answeredAtMs = new Map<PartitionCursor, number>()
   readonly #startMs: number
   /** Null unless a late plan is due. */
   #awaitedSinceMs: number | null = null
@@ -165,10 +167,13 @@ export class TopicCursors {
   /** Takes the metadata that the reader has fetched after a failure, or for a live tail every few seconds. */
   handleMetadata(metadata: TopicMetadata): void {
     if (this.#isLive) return this.#addPartitions(metadata)
-    // The cluster answers, so this is no dropped link, after which all partitions would continue in their order.
     const nowMs = this.#options.clock.monotonicMs()
     for (const cursor of this.#listFailing()) {
-      cursor.isBypassed = nowMs - (cursor.reader.failingSinceMs ?? nowMs) >= PATIENCE_MS
+      // Only the time in which the cluster answers counts. After a dropped link, all partitions continue in their order.
+      const knownMs = this.#answeredAtMs.get(cursor) ?? Number.NEGATIVE_INFINITY
+      const answeredAtMs = knownMs >= (cursor.reader.failingSinceMs ?? nowMs) ? knownMs : nowMs
+      this.#answeredAtMs.set(cursor, answeredAtMs)
+      cursor.isBypassed = nowMs - answeredAtMs >= PATIENCE_MS
       if (cursor.isBypassed && isSample(this.#options.input)) cursor.fail(this.#outages.get(cursor) ?? '')
     }
   }
