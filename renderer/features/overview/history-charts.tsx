@@ -158,11 +158,7 @@ function HourChart({ highlight, showsHighlightText = false, ...chart }: HourChar
           style={{ inset: `${PLOT_TOP}px ${VALUE_AXIS_WIDTH}px ${TIME_AXIS_HEIGHT}px 0` }}
         >
           <div className="overview-mark" style={highlightStyle(highlight.span, range)} />
-          {showsHighlightText && (
-            <span className="truncate" style={labelStyle(highlight.span, range)}>
-              {highlight.text}
-            </span>
-          )}
+          {showsHighlightText && <span style={labelStyle(highlight.span, range)}>{highlight.text}</span>}
         </div>
       )}
       <TimeSeriesChart {...chart} timeZone={timeZone} height={MIN_HEIGHT} />

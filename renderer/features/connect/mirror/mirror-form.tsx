@@ -24,22 +24,20 @@ export function MirrorForm({ spec, onChange, onSwap }: MirrorFormProps) {
   })
   return (
     <div className="mirror-form">
-      <div className="mirror-pair">
-        <SelectField
-          label="Source"
-          value={spec.sourceId}
-          options={options}
-          onChange={(sourceId) => onChange({ sourceId })}
-        />
-        <SelectField
-          label="Target"
-          value={spec.targetId}
-          options={options}
-          onChange={(targetId) => onChange({ targetId })}
-        />
-        <TextField label="Alias of the source" {...text('sourceAlias')} />
-        <TextField label="Alias of the target" {...text('targetAlias')} />
-      </div>
+      <SelectField
+        label="Source"
+        value={spec.sourceId}
+        options={options}
+        onChange={(sourceId) => onChange({ sourceId })}
+      />
+      <SelectField
+        label="Target"
+        value={spec.targetId}
+        options={options}
+        onChange={(targetId) => onChange({ targetId })}
+      />
+      <TextField label="Alias of the source" {...text('sourceAlias')} />
+      <TextField label="Alias of the target" {...text('targetAlias')} />
       <LinkButton onClick={onSwap}>Swap the clusters</LinkButton>
       <TextField label="Name" {...text('name')} />
       <TextField
