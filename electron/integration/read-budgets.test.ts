@@ -8,6 +8,7 @@ import { SeededRandom } from '#broker/base/random'
 import type { ScanEvent, ScanInput, TopicsScan } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { createSearchFilter } from '#contract/record-filter'
+import { SEARCH_BUDGET } from '#contract/search-plan'
 import { trace } from '../services/flow/trace.ts'
 import { scan } from '../services/messages/scan.ts'
 import { openScanSource } from '../services/messages/scan-source.ts'
@@ -178,7 +179,7 @@ function watch(cluster: ChangingCluster, change: Partial<TopicsScan>) {
 }
 
 /** Traces `order-77` in the background. */
-function watchTrace(cluster: ChangingCluster, topics: string[]) {
+function watchTrace(cluster: ChangingCluster, topics: string[], budget = SEARCH_BUDGET) {
   const { records, address } = cluster.openServices()
   const events = trace(
     {
@@ -193,15 +194,17 @@ function watchTrace(cluster: ChangingCluster, topics: string[]) {
       read: (inputs, signal) => records.readTopics({ ...address, inputs }, { signal }),
       readGroups: async () => ({ groups: [] }) as never,
       readFormats: async () => AUTOMATIC_FORMATS,
+      budget,
       runtime: { clock: cluster.clock, random: new SeededRandom(1) },
       signal: new AbortController().signal,
     },
   )
-  const state = { matchCount: 0, caveatCount: 0, waitingFor: '', isDone: false }
+  const state = { matchCount: 0, caveatCount: 0, notes: '', waitingFor: '', isDone: false }
   const whenDone = (async () => {
     for await (const event of events) {
       if (event.type === 'matches') state.matchCount += event.records.length
       if (event.type === 'topic') state.caveatCount += event.caveats.length
+      if (event.type === 'topic') state.notes += event.caveats.map(({ message }) => message).join(' ')
       if (event.type === 'progress') state.waitingFor = event.waitingFor ?? ''
     }
     state.isDone = true
@@ -360,6 +363,33 @@ describe('after an outage during the fetches', () => {
     await interrupt(cluster, [0, 1, 2], durationMs)
     await cluster.run(10_000, () => state.isDone)
     expect(state).toMatchObject({ isDone: true, matchCount: 30, caveatCount: 0 })
+  })
+
+  function createLargeTopic() {
+    const { cluster, logs } = createTopic(3)
+    const value = Buffer.alloc(20_000, 'x')
+    for (let round = 0; round < 60; round += 1) for (const log of logs) cluster.write(log, 50, { value })
+    return cluster
+  }
+
+  it('a trace says that it waits, also between its rounds', async () => {
+    const cluster = createLargeTopic()
+    const { state } = watchTrace(cluster, ['t'])
+    const whenBack = interrupt(cluster, [1], 30_000)
+    const notes = new Set<string>()
+    for (await delay(cluster.clock, 2_000); cluster.downBrokers.size > 0; await nextTurn())
+      notes.add(state.waitingFor)
+    await whenBack
+    await cluster.run(30_000, () => state.isDone)
+    expect([...notes]).toEqual([expect.stringContaining('partition 1 of t')])
+    expect(state).toMatchObject({ isDone: true, caveatCount: 0, waitingFor: '' })
+  })
+
+  it('a trace that spends its budget meanwhile names the partition', async () => {
+    const cluster = createLargeTopic()
+    const { state } = watchTrace(cluster, ['t'], { ...SEARCH_BUDGET, durationMs: 6_000 })
+    await interrupt(cluster, [1], 30_000)
+    expect(state.notes).toMatch(/^Partition 1 was not read to its end.* has not read [\d,]+ records of 9,000/)
   })
 
   it.for([

@@ -23,7 +23,7 @@ import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats, selectCaveats, toFailureCaveat } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
 import { toScanOrder } from '#contract/logic/records/scan-order'
-import { type ReadEvent, type ScanInput, type ScanRange } from '#contract/messages'
+import { type ReadEvent, type ScanInput } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { SEARCH_BUDGET, type SearchBudget } from '#contract/search-plan'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
@@ -70,8 +70,10 @@ interface TopicSearch extends Omit<PlannedTopic, 'ranges'> {
   hasReadAhead: boolean
   /** True if the search has ended at its limit of matches. */
   hasMore?: boolean
-  /** Not empty if the last share ran out while all remaining partitions were failing. */
+  /** About the remaining partitions that the last share could not read. */
   failures: readonly Caveat[]
+  /** True if the last share ran out while all remaining partitions were failing. */
+  isStalled?: boolean
 }
 
 interface ShareOptions {
@@ -198,7 +200,7 @@ class TraceRun {
         this.#addPlans(await whenPlanned)
         endMs += clock.monotonicMs() - startMs
       }
-      const healthy = readable.filter(({ failures }) => failures.length === 0)
+      const healthy = readable.filter(({ isStalled }) => isStalled !== true)
       const roundStartMs = clock.monotonicMs()
       const lanes = planRound(healthy.length > 0 ? healthy : readable, findRest())
       await Promise.all(lanes.map((lane) => this.#readLane(lane, canRead)))
@@ -217,14 +219,10 @@ class TraceRun {
       search.caveats.push(
         ...describeUnreadable(search.awaitedPartitions.map((partition) => ({ partition, error }))),
       )
-      if (search.failures.length > 0) search.caveats.push(...search.failures)
-      else if (search.ranges.length > 0)
-        search.caveats.push(
-          incomplete(
-            'limited',
-            `The trace ${reason}, and has not read ${search.hasReadAhead ? '' : 'the oldest '}${unread}.`,
-          ),
-        )
+      search.caveats.push(...search.failures)
+      const which = search.hasReadAhead || search.failures.length > 0 ? '' : 'the oldest '
+      if (search.ranges.length > 0 && search.isStalled !== true)
+        search.caveats.push(incomplete('limited', `The trace ${reason}, and has not read ${which}${unread}.`))
       this.#endings.push(this.#endTopic(search))
     }
     this.#awaitingSearches = []
@@ -350,27 +348,32 @@ class TraceRun {
       this.#readCount += event.scannedRecords - (progress?.scannedRecords ?? 0)
       this.#readBytes += event.scannedBytes - (progress?.scannedBytes ?? 0)
       share.progress = event
-      if (event.waitingFor === undefined) this.#waits.delete(topic)
-      else this.#waits.set(topic, event.waitingFor)
+      // A share that is spent reports the partitions as failed, but the next round waits for them again.
+      if (event.waitingFor !== undefined) this.#waits.set(topic, event.waitingFor)
+      else if (listFailures(event).length === 0) this.#waits.delete(topic)
       if (event.scannedRecords > 0 || event.waitingFor !== progress?.waitingFor) this.#emit(null)
       return true
     }
-    this.#waits.delete(topic)
     search.ranges = []
     search.earlyCount += progress?.ahead?.rowCount ?? 0
     search.hasReadAhead ||= (progress?.ahead?.scannedRecords ?? 0) > 0
-    search.failures = event.type === 'done' && event.reason === 'end' ? listCutWaits(share, event.rest) : []
+    const failures = listFailures(progress)
+    const hasOnlyFailures =
+      event.type === 'done' && event.reason === 'end' && event.rest.length > 0 && failures.length > 0
+    // One more attempt is enough. A damaged batch would fail in each.
+    search.isStalled = hasOnlyFailures && search.isStalled !== true && isShareSpent(share)
     if (event.type === 'error') caveats.push(incomplete('unreadable', event.message))
-    else if (search.failures.length > 0) {
+    else if (search.isStalled) {
       search.ranges = [...event.rest]
       // These partitions can have newer matches than those that were found.
       search.earlyCount = records.length
     } else if (event.reason !== 'end' && records.length - search.earlyCount < TRACE_LIMITS.matchesPerTopic)
       search.ranges = [...event.rest]
     else search.hasMore ||= event.reason !== 'end'
-    // The next round tries a partition that has failed again, and reports it if it fails again.
-    const isFinal = ({ code }: Caveat) => search.ranges.length === 0 || code !== 'unreadable'
-    for (const caveat of progress?.caveats.filter(isFinal) ?? []) {
+    // The next round tries the failed partitions again.
+    search.failures = search.ranges.length > 0 ? failures : []
+    if (search.failures.length === 0) this.#waits.delete(topic)
+    for (const caveat of progress?.caveats.filter((each) => !search.failures.includes(each)) ?? []) {
       if (caveat.code === 'bypassed' && caveat.effect === 'advice') this.#bypass = caveat
       else caveats.push(caveat)
     }
@@ -470,16 +473,14 @@ function listPassingErrors(results: readonly { readonly error: unknown }[]): unk
   return results.map(({ error }) => error).filter((error) => !(error instanceof SilentBrokerError))
 }
 
-/**
- * Returns the caveats of the partitions that a scan has stopped waiting for because its share was spent. A scan that has read
- * nothing spends no share, so it has waited as long as any read does.
- */
-function listCutWaits({ search, progress, budget }: Share, rest: readonly ScanRange[]): Caveat[] {
-  // One more attempt is enough. A damaged batch would fail in each.
-  if (search.failures.length > 0) return []
-  if (progress === undefined || progress.scannedBytes === 0 || rest.length === 0) return []
-  const isSpent = progress.elapsedMs >= budget.durationMs || progress.scannedBytes >= budget.sizeBytes
-  return isSpent ? progress.caveats.filter(({ code }) => code === 'unreadable') : []
+function listFailures(progress: Share['progress']): Caveat[] {
+  return progress?.caveats.filter(({ code }) => code === 'unreadable') ?? []
+}
+
+/** A scan that has read nothing spends no share, so it waits for a broker as long as any read does. */
+function isShareSpent({ progress, budget }: Share): boolean {
+  if (progress === undefined || progress.scannedBytes === 0) return false
+  return progress.elapsedMs >= budget.durationMs || progress.scannedBytes >= budget.sizeBytes
 }
 
 function toTopicEvent(topic: string, caveats: readonly Caveat[]): Extract<TraceEvent, { type: 'topic' }> {

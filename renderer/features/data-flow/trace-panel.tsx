@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import type { Caveat } from '#contract/caveat'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { ConnectionId } from '#contract/values'
@@ -16,6 +17,7 @@ import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState, ErrorState } from '../../ui/empty-state.tsx'
 import { Name } from '../../ui/name/name.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { NodeName } from './node-name.tsx'
 import type { TraceStep } from './trace-steps.ts'
 import type { Trace, TraceControl } from './use-trace.ts'
@@ -150,7 +152,12 @@ export function TracePanel({ control, trace, steps, onSelect }: TracePanelProps)
         )}
         {steps.length > 0 && <CopyButton isSmall what="trace as text" text={async () => toText()} />}
       </header>
-      <CaveatNotes caveats={trace.caveats ?? []} />
+      {trace.state === 'running' && trace.waitingFor !== undefined && (
+        <Notice tone="neutral" role="status">
+          {trace.waitingFor}
+        </Notice>
+      )}
+      <CaveatNotes caveats={[...findFirstFailure(trace), ...(trace.caveats ?? [])]} />
       <DataTable
         label="Steps of the trace"
         storageKey="flow-trace"
@@ -196,14 +203,22 @@ function NoSteps({ trace }: Pick<TracePanelProps, 'trace'>) {
   )
 }
 
-function summarize(
-  { state, plan, readCount, waitingFor, topics, error }: Trace,
-  steps: readonly TraceStep[],
-): string {
+/** The rows about gaps follow all matches, where they are easily missed. Many topics usually fail for one reason. */
+function findFirstFailure({ topics }: Trace): Caveat[] {
+  return topics
+    .flatMap(({ topic, caveats }) =>
+      caveats
+        .filter(({ code, subject }) => code === 'unreadable' && subject !== 'groups')
+        .map((caveat) => ({ ...caveat, message: `${topic}: ${caveat.message}` })),
+    )
+    .slice(0, 1)
+}
+
+function summarize({ state, plan, readCount, topics, error }: Trace, steps: readonly TraceStep[]): string {
   if (state === 'running')
     return plan === null
       ? 'Looking up offsets…'
-      : `Read ${formatInteger(readCount)} of ${plural(Math.max(readCount, plan.recordCount), 'record')}…${waitingFor ? ` ${waitingFor}` : ''}`
+      : `Read ${formatInteger(readCount)} of ${plural(Math.max(readCount, plan.recordCount), 'record')}…`
   const foundCount = topics.filter(({ records }) => records.length > 0).length
   const pendingCount = new Set(steps.filter((step) => step.state === 'pending').map(({ nodeId }) => nodeId))
     .size

@@ -34,6 +34,10 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
   // A live tail waits without a limit, so it shows its partitions as failures, with their cause.
   const isFailingTail = scan.input?.from.type === 'live' && failedPartitions(model).length > 0
   const isWaiting = state === 'running' && model.waitingFor !== undefined && !isFailingTail
+  const wasWaiting =
+    (state === 'paused' || state === 'ended') &&
+    model.waitingFor !== undefined &&
+    failedPartitions(model).length === 0
   const hasOutageBanner = useIsOutageError(error)
   return (
     <>
@@ -52,6 +56,11 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
       {isWaiting && (
         <Notice tone="neutral" role="status">
           {model.waitingFor}
+        </Notice>
+      )}
+      {wasWaiting && (
+        <Notice tone="notice" role="status">
+          A broker did not answer, so some partitions were not read as far as the others.
         </Notice>
       )}
       <UndecodedNote scan={scan} onRetry={onRetry} />

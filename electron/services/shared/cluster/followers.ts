@@ -38,7 +38,7 @@ export function watchBypass(
       brokerIds.length === 1
         ? `Broker ${brokerIds[0]} did not answer, so its`
         : `Brokers ${formatNames(brokerIds)} did not answer, so their`
-    const text = `${subject} partitions were read from in-sync followers.`
+    const text = `${subject} partitions were read from in-sync followers where possible.`
     return mayLackRecords
       ? [
           incomplete(
