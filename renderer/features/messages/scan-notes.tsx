@@ -60,7 +60,8 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
       )}
       {wasWaiting && (
         <Notice tone="notice" role="status">
-          A broker did not answer, so some partitions were not read as far as the others.
+          Loupe was waiting for a broker or the schema registry, so some partitions were not read as far as
+          the others.
         </Notice>
       )}
       <UndecodedNote scan={scan} onRetry={onRetry} />
