@@ -122,7 +122,7 @@ export type TracedTopic = z.infer<typeof TracedTopic>
 
 /** An event of a trace. `recordCount` counts the offsets of the period. */
 export const TraceEvent = z.discriminatedUnion('type', [
-  /** The first event. `topics` are those with records in the period. */
+  /** The first event, unless the trace has to wait before it. `topics` are those with records in the period. */
   z.object({
     type: z.literal('plan'),
     topicCount: z.number(),
@@ -134,7 +134,7 @@ export const TraceEvent = z.discriminatedUnion('type', [
     type: z.literal('progress'),
     readCount: z.number(),
     endedTopics: z.array(z.string()),
-    /** Set while the trace waits for a broker. */
+    /** Set while the trace waits for a broker or the whole cluster. */
     waitingFor: z.string().optional(),
     /** The notes about the whole trace. */
     caveats: Caveats.optional(),

@@ -385,6 +385,21 @@ describe('after an outage during the fetches', () => {
     expect(state).toMatchObject({ isDone: true, caveatCount: 0, waitingFor: '' })
   })
 
+  it.for([0, 50, 100, 150, 200, 250, 300])(
+    'a trace says that it waits if the whole link drops after %i ms',
+    async (afterMs) => {
+      const cluster = createLargeTopic()
+      const { state } = watchTrace(cluster, ['t'])
+      await cluster.run(afterMs)
+      for (const id of [0, 1, 2]) cluster.downBrokers.add(id)
+      await cluster.run(7_000)
+      expect(state.waitingFor).toContain('Waiting')
+      cluster.downBrokers.clear()
+      await cluster.run(60_000, () => state.isDone)
+      expect(state).toMatchObject({ isDone: true, caveatCount: 0, waitingFor: '' })
+    },
+  )
+
   it('a trace that spends its budget meanwhile names the partition', async () => {
     const cluster = createLargeTopic()
     const { state } = watchTrace(cluster, ['t'], { ...SEARCH_BUDGET, durationMs: 6_000 })

@@ -27,7 +27,7 @@ export const trace = readCommand({
     const onEvent = (event: TraceEvent) => {
       if (event.type === 'plan') recordCount = event.recordCount
       isOverBudget ||= event.type === 'budget'
-      if (event.type === 'progress')
+      if (event.type === 'progress' && recordCount > 0)
         terminal.progress(`${event.readCount.toLocaleString('en')} of ${countOf(recordCount, 'record')} read`)
       if (event.type === 'progress') reportWait(event.waitingFor)
       // The table is in the order of time, so it must wait for the end. A person need not.

@@ -37,6 +37,7 @@ import type { TopicEvent } from '../shared/records/topic-events.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
+import { noteStalls } from './note-stalls.ts'
 import { isLargeTopic, type Lane, planRound } from './plan-round.ts'
 import { type PlannedTopic, planAwaited, planTrace } from './plan-trace.ts'
 import { TracedValue } from './traced-value.ts'
@@ -91,7 +92,11 @@ interface Share {
   hasMatches?: boolean
 }
 
-export async function* trace(input: TraceInput, context: TraceContext): AsyncGenerator<TraceEvent> {
+export function trace(input: TraceInput, context: TraceContext): AsyncGenerator<TraceEvent> {
+  return noteStalls(planAndSearch(input, context), (context.runtime ?? systemRuntime).clock)
+}
+
+async function* planAndSearch(input: TraceInput, context: TraceContext): AsyncGenerator<TraceEvent> {
   const plan = await planTrace(withFollowers(context.client), input, { runtime: systemRuntime, ...context })
   const hasWork = ({ ranges, awaitedPartitions }: PlannedTopic) =>
     ranges.length + awaitedPartitions.length > 0

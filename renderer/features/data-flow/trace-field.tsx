@@ -58,7 +58,10 @@ export function TraceField({
   const start = (chosen: Period, value = text.trim(), topics = listTopics(false)) => {
     setIsWaiting(!isReady)
     const fromMs = toStartMs(chosen)
-    if (value !== '' && isReady) control.start({ value, topics, fromMs, allowsLarge: false })
+    if (value === '') return
+    // The previous result must not stand below the new value while it waits.
+    if (isReady) control.start({ value, topics, fromMs, allowsLarge: false })
+    else control.clear()
   }
   const continueTrace = useEffectEvent(() => {
     if (requested !== null && isReady) {
@@ -114,6 +117,11 @@ export function TraceField({
           if (control.trace !== null) start(next)
         }}
       />
+      {(requested !== null || (isWaiting && text !== '')) && !isReady && (
+        <span className="secondary truncate" role="status">
+          Waiting for the list of topics…
+        </span>
+      )}
     </>
   )
 }
