@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest'
+import { EMPTY_SCAN } from '../scan/scan-model.ts'
 import {
   barIndexAt,
   countMatchesPerBar,
   estimateScannedBars,
   findScannedBars,
   getSelectedTimeRange,
+  markScannedBars,
 } from './histogram-model.ts'
 
 const bars = { fromMs: 1_000, toMs: 2_000, counts: [10, 0, 10, 30, 10] }
@@ -17,6 +19,22 @@ describe('the time histogram', () => {
       { partition, from: 19, to: 32 },
     ])
     expect(findScannedBars({ counts: [30, 30, 30, 30], edges }, rest)).toEqual([false, true, false, true])
+  })
+
+  it('does not mark a period that the partition of a silent broker lacks', () => {
+    const edges = [0, 1, 2].map((partition) => ({ partition, offsets: [0, 10, 20, 30, 40] }))
+    const histogram = { ...bars, counts: [30, 30, 30, 30], recordCount: 120, caveats: [] }
+    const stalled = { ...EMPTY_SCAN, scannedRecords: 90, rest: [{ partition: 1, from: 0, to: 30 }] }
+    const failure = { partition: 1, fromOffset: 0, toOffset: 40, position: 10, error: 'x', skipped: null }
+    for (const model of [
+      { ...stalled, waitingFor: 'A broker does not answer.' },
+      { ...stalled, partitions: [failure] },
+    ]) {
+      expect(markScannedBars({ ...histogram, edges }, model, 'newest')).toEqual([false, false, false, true])
+      expect(markScannedBars(histogram, model, 'newest')).not.toContain(true)
+    }
+    const unplanned = { ...stalled, rest: [], partitions: [{ ...failure, toOffset: 0, position: 0 }] }
+    expect(markScannedBars({ ...histogram, edges }, unplanned, 'newest')).not.toContain(true)
   })
 
   it('marks bars as scanned, starting at the newest or oldest bar depending on the scan order', () => {

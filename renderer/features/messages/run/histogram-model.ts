@@ -5,7 +5,7 @@
 import type { Histogram } from '#contract/histogram'
 import type { RecordPreview, ScanRange } from '#contract/messages'
 import { BASELINE_Y, barPath } from '../../../ui/charts/bars-path.ts'
-import { placeKey } from '../scan/scan-model.ts'
+import { failedPartitions, placeKey, type ScanModel } from '../scan/scan-model.ts'
 
 export interface TimeBars {
   readonly fromMs: number
@@ -33,21 +33,40 @@ export function estimateScannedBars(
   return scannedFlags
 }
 
-/** Returns for each bar whether most of its offsets are outside `rest`. It is for a search that reads likely places first. */
+/** Returns for each bar whether the scan has read it. A period that one partition lacks is not read. */
+export function markScannedBars(
+  histogram: Histogram,
+  model: ScanModel,
+  order: 'newest' | 'oldest',
+): readonly boolean[] {
+  const failed = failedPartitions(model)
+  const isUneven = model.waitingFor !== undefined || failed.length > 0
+  // The offsets of such a partition are unknown, so it can have records in any bar.
+  const lacksRange = failed.some(({ fromOffset, toOffset }) => fromOffset === toOffset)
+  if (lacksRange || (isUneven && !histogram.edges)) return histogram.counts.map(() => false)
+  return (isUneven || model.hasReadAhead) && histogram.edges
+    ? findScannedBars(histogram, model.rest)
+    : estimateScannedBars(histogram, { readCount: model.scannedRecords, order })
+}
+
+/** Returns for each bar whether, in each partition, most of its offsets are outside `rest`. */
 export function findScannedBars(
   { counts, edges = [] }: Pick<Histogram, 'counts' | 'edges'>,
   rest: readonly ScanRange[],
 ): readonly boolean[] {
   const restByPartition = Map.groupBy(rest, placeKey)
   return counts.map((_, bar) => {
-    let [offsetCount, unreadCount] = [0, 0]
+    let isScanned = false
     for (const { offsets, ...place } of edges) {
       const [start = 0, end = 0] = offsets.slice(bar, bar + 2)
-      offsetCount += end - start
+      if (start === end) continue
+      let unreadCount = 0
       for (const { from, to } of restByPartition.get(placeKey(place)) ?? [])
         unreadCount += Math.max(0, Math.min(to, end) - Math.max(from, start))
+      if (2 * unreadCount >= end - start) return false
+      isScanned = true
     }
-    return 2 * unreadCount < offsetCount
+    return isScanned
   })
 }
 

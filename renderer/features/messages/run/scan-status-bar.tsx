@@ -27,7 +27,7 @@ import {
 } from '../scan/scan-model.ts'
 import { countRange, formatResultCount } from '../scan/scan-text.ts'
 import type { Scan } from '../scan/use-scan.ts'
-import { countMatchesPerBar, estimateScannedBars, findScannedBars, type TimeBars } from './histogram-model.ts'
+import { countMatchesPerBar, markScannedBars, type TimeBars } from './histogram-model.ts'
 import { TimeHistogram } from './time-histogram.tsx'
 import './scan-status-bar.css'
 
@@ -114,14 +114,10 @@ export function SearchMoreButton({ scan }: { readonly scan: Scan }) {
 function RangeHistogram({ scan, histogram, isFiltered, onSelectTimeRange }: ScanStatusBarProps) {
   const { model, input } = scan
   const order = input?.order ?? 'newest'
-  const readCount = model.scannedRecords
-  const { rest, hasReadAhead } = model
-  const scannedFlags = useMemo(() => {
-    if (histogram === null) return []
-    return hasReadAhead && histogram.edges
-      ? findScannedBars(histogram, rest)
-      : estimateScannedBars(histogram, { readCount, order })
-  }, [histogram, readCount, order, rest, hasReadAhead])
+  const scannedFlags = useMemo(
+    () => (histogram === null ? [] : markScannedBars(histogram, model, order)),
+    [histogram, model, order],
+  )
   const matchCounts = useMemo(
     () => (histogram === null || !isFiltered ? [] : countMatchesPerBar(histogram, model.rows)),
     [histogram, isFiltered, model.rows],
