@@ -18,6 +18,13 @@ export function MirrorForm({ spec, onChange, onSwap }: MirrorFormProps) {
     error: MirrorSpec.shape[field].safeParse(spec[field]).error?.issues[0]?.message,
     onChange: (value: string) => onChange({ [field]: value }),
   })
+  // The defaults come from the names of the connections, and can be longer than a line.
+  const wrappedName = (field: 'name' | 'sourceAlias' | 'targetAlias') => ({
+    ...text(field),
+    className: 'mirror-name-field',
+    rows: 1,
+    onChange: (value: string) => onChange({ [field]: value.replaceAll('\n', '') }),
+  })
   const flag = (field: 'keepsTopicNames' | 'isExactlyOnce' | 'syncsGroupOffsets' | 'readsSourceOnly') => ({
     isChecked: spec[field],
     onChange: (value: boolean) => onChange({ [field]: value }),
@@ -36,10 +43,10 @@ export function MirrorForm({ spec, onChange, onSwap }: MirrorFormProps) {
         options={options}
         onChange={(targetId) => onChange({ targetId })}
       />
-      <TextField label="Alias of the source" {...text('sourceAlias')} />
-      <TextField label="Alias of the target" {...text('targetAlias')} />
+      <TextArea label="Alias of the source" {...wrappedName('sourceAlias')} />
+      <TextArea label="Alias of the target" {...wrappedName('targetAlias')} />
       <LinkButton onClick={onSwap}>Swap the clusters</LinkButton>
-      <TextField label="Name" {...text('name')} />
+      <TextArea label="Name" {...wrappedName('name')} />
       <TextField
         label="Topics"
         placeholder="All"
