@@ -32,6 +32,8 @@ describe('the time histogram', () => {
     ]) {
       expect(markScannedBars({ ...histogram, edges }, model, 'newest')).toEqual([false, false, false, true])
       expect(markScannedBars(histogram, model, 'newest')).not.toContain(true)
+      const otherEdges = edges.filter(({ partition }) => partition !== 1)
+      expect(markScannedBars({ ...histogram, edges: otherEdges }, model, 'newest')).not.toContain(true)
     }
     const unplanned = { ...stalled, rest: [], partitions: [{ ...failure, toOffset: 0, position: 0 }] }
     expect(markScannedBars({ ...histogram, edges }, unplanned, 'newest')).not.toContain(true)

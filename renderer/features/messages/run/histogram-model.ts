@@ -41,9 +41,11 @@ export function markScannedBars(
 ): readonly boolean[] {
   const failed = failedPartitions(model)
   const isUneven = model.waitingFor !== undefined || failed.length > 0
-  // The offsets of such a partition are unknown, so it can have records in any bar.
+  // A partition without offsets, or outside the histogram's sample, can have unread records in any bar.
   const lacksRange = failed.some(({ fromOffset, toOffset }) => fromOffset === toOffset)
-  if (lacksRange || (isUneven && !histogram.edges)) return histogram.counts.map(() => false)
+  const sampled = new Set(histogram.edges?.map(placeKey))
+  if (lacksRange || (isUneven && model.rest.some((range) => !sampled.has(placeKey(range)))))
+    return histogram.counts.map(() => false)
   return (isUneven || model.hasReadAhead) && histogram.edges
     ? findScannedBars(histogram, model.rest)
     : estimateScannedBars(histogram, { readCount: model.scannedRecords, order })
