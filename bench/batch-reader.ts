@@ -4,7 +4,7 @@
  */
 import { KafkaClient, systemRuntime } from '#broker'
 import { MIB } from '#broker/base/units'
-import { splitBatches } from '#broker/wire/record-batch'
+import { splitBatches } from '#broker/protocol/record-batch'
 
 const [bootstrap = '', topic = ''] = process.argv.slice(2)
 const client = new KafkaClient({

@@ -12,7 +12,7 @@ import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
-import { fetch as fetchApi } from '#broker/wire/generated/fetch'
+import { fetch as fetchApi } from '#broker/protocol/generated/fetch'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createFileCipher } from '../electron/platform/headless/file-cipher.ts'
 import { Collector } from '../electron/services/metrics/collector.ts'

@@ -73,5 +73,5 @@ async function measure(file: string, keepRequests: boolean): Promise<Metric[]> {
 
 /** `ObservedCall.handle` only calls the handler. */
 function isObserving({ url, functionName }: Profiler.ProfileNode['callFrame']): boolean {
-  return url.includes('broker/applications/') && functionName !== 'handle'
+  return url.includes('broker/server/applications/') && functionName !== 'handle'
 }

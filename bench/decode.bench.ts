@@ -2,9 +2,9 @@
  * Measures how fast 1 KiB payloads are decoded to JSON text, and how fast the message browser searches Avro records.
  */
 import { KafkaClient, startCluster, systemRuntime } from '#broker'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import type { SchemaText } from '#broker/serde/schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import type { SchemaText } from '#broker/data/serde/schema-codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import type { ScanInput } from '#contract/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
 import { LOCAL_CONNECTION_ID } from '#contract/values'

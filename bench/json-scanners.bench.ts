@@ -1,7 +1,7 @@
 /** The CPU time per record of the code that scans JSON. The peer is the checkout in `LOUPE_BENCH_BASELINE`, or else this one. */
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { emptyShape } from '../broker/serde/json-text/shape.ts'
+import { emptyShape } from '../broker/data/serde/json-text/shape.ts'
 import { compareRounds, runInTurns, timeTask } from './in-turns.ts'
 import { BASELINE, CHECKOUT } from './loupe-process.ts'
 import type { Metric } from './metric.ts'
@@ -52,8 +52,8 @@ export async function run(): Promise<readonly Metric[]> {
 async function loadScanners(folder: string): Promise<Record<string, (bytes: Buffer) => unknown>> {
   const load = (file: string) => import(pathToFileURL(path.resolve(folder, file)).href)
   const { createJsonReader } = await load('broker/ecosystem/ksql/formats/json-reader.ts')
-  const { FieldSelection } = await load('broker/serde/field-selection.ts')
-  const { JsonSelector } = await load('broker/serde/json-text/select-json.ts')
+  const { FieldSelection } = await load('broker/data/serde/field-selection.ts')
+  const { JsonSelector } = await load('broker/data/serde/json-text/select-json.ts')
   const { JsonScanner } = await load('electron/services/sql/json-scanner.ts')
   const scanner = new JsonScanner(emptyShape())
   const selector = new JsonSelector(

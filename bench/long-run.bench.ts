@@ -8,7 +8,7 @@ import path from 'node:path'
 import { finished, Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KafkaClient, systemRuntime } from '#broker'
-import { findFreePorts } from '#broker/ports/free-ports'
+import { findFreePorts } from '#broker/system/ports/free-ports'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import type { Backend } from '../electron/cli/call.ts'
 import {

@@ -2,12 +2,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
 import { KafkaClient, type Producer, startCluster, systemRuntime } from '#broker'
-import { ClientConnection } from '#broker/net/client-connection'
-import { parseAddress } from '#broker/net/parse-address'
-import { apiVersions } from '#broker/wire/generated/api-versions'
-import { fetch } from '#broker/wire/generated/fetch'
-import { produce as produceApi } from '#broker/wire/generated/produce'
-import { encodeBatch } from '#broker/wire/record-batch-records'
+import { ClientConnection } from '#broker/client/connection/client-connection'
+import { parseAddress } from '#broker/client/connection/parse-address'
+import { apiVersions } from '#broker/protocol/generated/api-versions'
+import { fetch } from '#broker/protocol/generated/fetch'
+import { produce as produceApi } from '#broker/protocol/generated/produce'
+import { encodeBatch } from '#broker/protocol/record-batch-records'
 import type { Metric } from './metric.ts'
 
 /**

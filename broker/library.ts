@@ -4,22 +4,6 @@
  * step. Loupe's own code imports `index.ts` instead.
  */
 
-export type {
-  Application,
-  ApplicationDetail,
-  ClientList,
-  Finding,
-  KeptRequest,
-} from './applications/model/application.ts'
-export type { Clients, Faults } from './applications/model/application-lab.ts'
-export type { AuditOptions, AuditReport } from './applications/model/audit.ts'
-export {
-  type FaultAction,
-  FaultError,
-  type FaultRule,
-  type NewFaultRule,
-  type SurvivalRun,
-} from './applications/model/fault.ts'
 export * from './client/index.ts'
 export type {
   ConnectRecord,
@@ -58,3 +42,19 @@ export {
   systemRuntime,
   type TimerProfile,
 } from './index.ts'
+export type {
+  Application,
+  ApplicationDetail,
+  ClientList,
+  Finding,
+  KeptRequest,
+} from './model/applications/application.ts'
+export type { Clients, Faults } from './model/applications/application-lab.ts'
+export type { AuditOptions, AuditReport } from './model/applications/audit.ts'
+export {
+  type FaultAction,
+  FaultError,
+  type FaultRule,
+  type NewFaultRule,
+  type SurvivalRun,
+} from './model/applications/fault.ts'

@@ -5,8 +5,8 @@
 import path from 'node:path'
 import { createLogger, type LogRecord } from './base/logger.ts'
 import type { TlsIdentity } from './base/network.ts'
-import { splitUrls } from './base/split-urls.ts'
 import { KafkaClient } from './client/index.ts'
+import { RegistryClient } from './client/registry/registry-client.ts'
 import {
   type RegistrySchemaOptions,
   type RunOptions,
@@ -16,10 +16,10 @@ import {
   type Topology,
 } from './ecosystem/streams/index.ts'
 import { RegistrySerde } from './ecosystem/streams/serdes/registry-serde.ts'
-import { basicAuthorization } from './http/http-client.ts'
 import { createClientRuntime } from './launch/client-runtime.ts'
-import { createNodeDisk } from './node/system/node-disk.ts'
-import { RegistryClient } from './registry-client/registry-client.ts'
+import { splitUrls } from './model/split-urls.ts'
+import { basicAuthorization } from './system/http/http-client.ts'
+import { createNodeDisk } from './system/runtime/node-disk.ts'
 
 export type * from './ecosystem/streams/dsl/dsl-types.ts'
 export type * from './ecosystem/streams/dsl/options.ts'

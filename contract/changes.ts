@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import { isSecretSetting } from '#broker/base/config-secrets'
+import { isSecretSetting } from '#broker/data/text/config-secrets'
 import { Acl } from './acls.ts'
 import { Reassignment } from './balancer.ts'
 import { Caveats } from './caveat.ts'

@@ -1,12 +1,13 @@
 /** The applications of a cluster, and the faults that a local cluster causes for them. */
 
 import { z } from 'zod'
+import { isObject } from '#broker/base/objects'
 import type {
   ApplicationDetail,
   Assignment,
   ClientList,
   RequestList,
-} from '#broker/applications/model/application'
+} from '#broker/model/applications/application'
 import {
   type FaultAction,
   type FaultMatch,
@@ -15,8 +16,7 @@ import {
   SURVIVAL_FAULTS,
   type SurvivalOptions,
   type SurvivalRun,
-} from '#broker/applications/model/fault'
-import { isObject } from '#broker/base/objects'
+} from '#broker/model/applications/fault'
 import { type Caveat, incomplete } from './caveat.ts'
 import { mutation, query } from './define.ts'
 import { Confirmation, ConnectionId } from './values.ts'

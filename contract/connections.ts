@@ -1,7 +1,7 @@
 /** Saved connections: `local` for the built-in cluster, and connections to remote clusters. */
 
 import { z } from 'zod'
-import { OAUTH_GRANTS } from '#broker/base/oauth-settings'
+import { OAUTH_GRANTS } from '#broker/model/oauth-settings'
 import { SilentBroker } from './brokers.ts'
 import { PinnedCertificates } from './certificates.ts'
 import { BrokerDiagnosis, SuppliedSetting, TestStep } from './connection-checks.ts'

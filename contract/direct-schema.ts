@@ -16,7 +16,7 @@ export const DecoderPlugin = z.object({
 })
 export type DecoderPlugin = z.infer<typeof DecoderPlugin>
 
-/** A schema of AWS Glue or Apicurio. `broker/serde/vendor-frame.ts` describes the key. */
+/** A schema of AWS Glue or Apicurio. `broker/data/serde/vendor-frame.ts` describes the key. */
 const VendorSchema = z.object({ vendorKey: z.string().max(4_096), message: z.string().max(4_096).nullable() })
 
 /** `.proto` files, an Avro schema without an id, a decoder, or a schema of AWS Glue or Apicurio. */

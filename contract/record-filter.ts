@@ -1,7 +1,7 @@
 /** The conditions that select records, in scans, copies and resets. */
 import { z } from 'zod'
 
-/** The names that lead to a field (see `broker/base/paths/value-view.ts`). */
+/** The names that lead to a field (see `broker/data/paths/value-view.ts`). */
 export const FieldPath = z.array(z.string().max(4_096)).min(1).max(100)
 
 /** The part of a record that a filter compares. */

@@ -3,7 +3,7 @@
  */
 
 import { z } from 'zod'
-import { BYTE_MARKS } from '#broker/base/paths/byte-marks'
+import { BYTE_MARKS } from '#broker/data/paths/byte-marks'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { CsvForm } from './logic/text/csv-text.ts'

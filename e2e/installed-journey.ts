@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
-import type { CLUSTER_WORKERS } from '#broker/cluster/worker-entries'
+import type { CLUSTER_WORKERS } from '#broker/system/threads/worker-entries'
 import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'
 import { LOCAL_CONNECTION_ID as connectionId } from '#contract/values'

@@ -1,4 +1,4 @@
-import { CLUSTER_WORKERS } from '../broker/cluster/worker-entries.ts'
+import { CLUSTER_WORKERS } from '../broker/system/threads/worker-entries.ts'
 import { APP_WORKERS } from '../electron/services/shared/runtime/app-workers.ts'
 
 /** Maps the name of each back-end bundle to its entry file. */

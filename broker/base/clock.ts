@@ -4,7 +4,7 @@ import { assert } from './assert.ts'
 export type CancelTimer = () => void
 
 /**
- * The only source of time. `broker/node/system/system-clock.ts` provides the real clock; the simulator and unit
+ * The only source of time. `broker/system/runtime/system-clock.ts` provides the real clock; the simulator and unit
  * tests use `ManualClock`.
  */
 export interface Clock {

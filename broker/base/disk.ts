@@ -1,7 +1,7 @@
 /**
  * The interface between the log and the disk. Reads and writes are synchronous, because a write only copies
  * the bytes to the page cache. The broker acknowledges records after the write returns. Only `sync` waits until the
- * data is on the storage device. `broker/node/system/node-disk.ts` provides the real disk; the simulator has its own
+ * data is on the storage device. `broker/system/runtime/node-disk.ts` provides the real disk; the simulator has its own
  * implementation.
  */
 

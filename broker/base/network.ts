@@ -1,5 +1,5 @@
 /**
- * The network for brokers and clients: connections are ordered byte streams. `broker/node/system/node-network.ts`
+ * The network for brokers and clients: connections are ordered byte streams. `broker/system/runtime/node-network.ts`
  * provides the real network; the simulator replaces it.
  */
 

@@ -1,7 +1,7 @@
 import { assert } from './assert.ts'
 
 /**
- * The only source of random numbers. Only `broker/node` gets random numbers from the operating system. All
+ * The only source of random numbers. Only `broker/server/node` gets random numbers from the operating system. All
  * other code receives a generator. A generator with a seed makes a run repeatable.
  */
 export interface Random {

@@ -6,7 +6,7 @@ import type { Random } from './random.ts'
 
 /**
  * The external dependencies of a node: clock, random numbers, disk and network. Modules receive them as an
- * argument. Only `broker/node` creates the real dependencies, so the simulator can run a whole cluster in one
+ * argument. Only `broker/server/node` creates the real dependencies, so the simulator can run a whole cluster in one
  * thread.
  */
 export interface Runtime {

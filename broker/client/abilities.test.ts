@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { API_HISTORY } from '../base/kafka-releases.ts'
+import { API_HISTORY } from '../model/kafka-releases.ts'
 import { findConnectLack, KAFKA_ABILITIES } from './abilities.ts'
 
 it.each(['maxTimestamp', 'diskSizes', 'localStart', 'lastTiered', 'fencedBrokers'] as const)(

@@ -1,5 +1,5 @@
-import { parseAddress } from '../net/parse-address.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
+import { parseAddress } from './connection/parse-address.ts'
 import type { Endpoint } from './connection-pool.ts'
 
 /** Maximum number of bootstrap servers per client. */

@@ -5,14 +5,14 @@
  */
 
 import { setMaxListeners } from 'node:events'
-import { NO_BROKER } from '../base/fixed-phrases.ts'
 import { describeError, type Logger, silentLogger } from '../base/logger.ts'
-import type { ApiCodec } from '../wire/codec.ts'
-import { describeQuorum } from '../wire/generated/describe-quorum.ts'
-import { type FindCoordinatorRequestInput, findCoordinator } from '../wire/generated/find-coordinator.ts'
-import { type MetadataResponse, metadata as metadataApi } from '../wire/generated/metadata.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
-import type { ErrorName } from '../wire/schema/errors.ts'
+import { NO_BROKER } from '../model/fixed-phrases.ts'
+import type { ApiCodec } from '../protocol/codec.ts'
+import { describeQuorum } from '../protocol/generated/describe-quorum.ts'
+import { type FindCoordinatorRequestInput, findCoordinator } from '../protocol/generated/find-coordinator.ts'
+import { type MetadataResponse, metadata as metadataApi } from '../protocol/generated/metadata.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
+import type { ErrorName } from '../protocol/schema/errors.ts'
 import { parseBootstrapServers } from './bootstrap-servers.ts'
 import { CallScope, DEFAULT_CALL_TIMEOUT_MS } from './call-scope.ts'
 import type {

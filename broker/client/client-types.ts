@@ -2,7 +2,7 @@
 import type { Int64 } from '../base/int64.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
-import type { KafkaError } from '../wire/kafka-error.ts'
+import type { KafkaError } from '../protocol/kafka-error.ts'
 import type { BrokerStates } from './health/broker-states.ts'
 
 /** How to connect to a cluster. */

@@ -1,12 +1,12 @@
 /** Tests the client against a real cluster, with TCP sockets and brokers in worker threads. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster } from '../launch/start-cluster.ts'
-import { tcpNetwork } from '../node/system/node-network.ts'
-import { systemClock } from '../node/system/system-clock.ts'
-import { systemRandom } from '../node/system/system-random.ts'
+import { COMPRESSION_NAMES } from '../protocol/compression/codec.ts'
+import { splitBatches } from '../protocol/record-batch.ts'
+import { tcpNetwork } from '../system/runtime/node-network.ts'
+import { systemClock } from '../system/runtime/system-clock.ts'
+import { systemRandom } from '../system/runtime/system-random.ts'
 import { startTestCluster } from '../testing/start-test-cluster.ts'
-import { COMPRESSION_NAMES } from '../wire/compression/codec.ts'
-import { splitBatches } from '../wire/record-batch.ts'
 import { type Consumer, type ConsumerRecord, KafkaClient } from './index.ts'
 
 /** A recent timestamp, so that retention does not delete the records. */

@@ -8,8 +8,8 @@ import type { Random } from '../base/random.ts'
 import type {
   FindCoordinatorRequestInput,
   FindCoordinatorResponse,
-} from '../wire/generated/find-coordinator.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+} from '../protocol/generated/find-coordinator.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import type { BrokerAddress } from './client-types.ts'
 import { COORDINATOR_ERRORS, errorFromCode, isKafkaError, UnreachableError } from './failures.ts'

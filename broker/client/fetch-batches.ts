@@ -6,8 +6,8 @@
  * fetch would have to wait for the cancelled long poll.
  */
 
-import { type FetchResponse, fetch } from '../wire/generated/fetch.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+import { type FetchResponse, fetch } from '../protocol/generated/fetch.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import type { ClientCore } from './client-core.ts'
 import type { FetchedPartition, Isolation, TopicPartition } from './client-types.ts'

@@ -1,6 +1,5 @@
 /** The public API of the Kafka client. Other folders import only this file. */
 
-export { resolveAwsCredentials } from '../net/aws-credentials.ts'
 export type * from './admin/admin.ts'
 export { getDynamicConfigs } from './admin/configs-admin.ts'
 export type * from './admin/storage-types.ts'
@@ -19,6 +18,7 @@ export type {
   TopicMetadata,
   TopicPartition,
 } from './client-types.ts'
+export { resolveAwsCredentials } from './connection/aws-credentials.ts'
 export type { CommittingMember } from './consumer/commit-offsets.ts'
 export type { CompactedTopicOptions, CompactedTopicReader } from './consumer/compacted-topic-reader.ts'
 export type {

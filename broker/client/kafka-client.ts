@@ -8,8 +8,8 @@
  */
 
 import { raceAbort } from '../base/race-abort.ts'
-import type { ApiCodec } from '../wire/codec.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+import type { ApiCodec } from '../protocol/codec.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
 import type { KafkaAbility } from './abilities.ts'
 import type { Admin } from './admin/admin.ts'
 import { createAdmin } from './admin/create-admin.ts'

@@ -8,9 +8,9 @@ import type {
   MetadataResponse,
   MetadataResponsePartition,
   MetadataResponseTopic,
-} from '../wire/generated/metadata.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
-import { ZERO_UUID } from '../wire/reader.ts'
+} from '../protocol/generated/metadata.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
+import { ZERO_UUID } from '../protocol/reader.ts'
 import type { BrokerAddress, ClusterMetadata, PartitionMetadata, TopicMetadata } from './client-types.ts'
 import { errorFromCode } from './failures.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
 import { SeededRandom } from '../base/random.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
 import { CallScope } from './call-scope.ts'
 import { UnreachableError } from './failures.ts'
 import {

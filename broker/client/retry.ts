@@ -1,7 +1,7 @@
 import * as backoff from '../base/backoff.ts'
 import { type Clock, delay } from '../base/clock.ts'
 import type { Random } from '../base/random.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import {
   INCONCLUSIVE_ERRORS,

@@ -4,11 +4,12 @@
  * The first request is ApiVersions version 3. Brokers before Kafka 2.4 respond in version 0 with UNSUPPORTED_VERSION
  * or close the connection. The client then sends the request in version 0. Source: KIP-511.
  */
-import type { ClientConnection } from '../net/client-connection.ts'
-import type { AnyApiCodec } from '../wire/codec.ts'
-import { type ApiVersionsResponse, apiVersions } from '../wire/generated/api-versions.ts'
-import { errorCode, KafkaError } from '../wire/kafka-error.ts'
+
+import type { AnyApiCodec } from '../protocol/codec.ts'
+import { type ApiVersionsResponse, apiVersions } from '../protocol/generated/api-versions.ts'
+import { errorCode, KafkaError } from '../protocol/kafka-error.ts'
 import { KAFKA_ABILITIES, type KafkaAbility } from './abilities.ts'
+import type { ClientConnection } from './connection/client-connection.ts'
 import { throwIfError } from './failures.ts'
 
 const FIRST_REQUESTED_VERSION = 3

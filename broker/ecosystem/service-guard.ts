@@ -4,12 +4,12 @@
  */
 import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'
-import { HttpError } from '../http/http-error.ts'
-import type { HttpRequest } from '../http/http-request.ts'
-import type { HttpServerOptions } from '../http/http-server.ts'
-import { parseAuthorization } from '../http/parse-authorization.ts'
 import type { Acl } from '../security/acl.ts'
 import { Authorizer, type AuthorizerSettings } from '../security/authorizer.ts'
+import { HttpError } from '../system/http/http-error.ts'
+import type { HttpRequest } from '../system/http/http-request.ts'
+import type { HttpServerOptions } from '../system/http/http-server.ts'
+import { parseAuthorization } from '../system/http/parse-authorization.ts'
 
 /** How long authentication results and ACLs are cached. */
 const CACHE_TTL_MS = SECOND_MS

@@ -6,7 +6,7 @@ import { type HostOptions, hostService, type ServiceDefinition } from './service
 const ECHO_SERVICE = `
   import http from 'node:http'
   import { threadId } from 'node:worker_threads'
-  import { runWorker } from '${new URL('../cluster/run-worker.ts', import.meta.url).href}'
+  import { runWorker } from '${new URL('../system/threads/run-worker.ts', import.meta.url).href}'
   await runWorker(async ({ port, isBroken }, messagePort) => {
     if (isBroken) throw new RangeError('bad settings')
     const server = http.createServer((request, response) => {

@@ -8,12 +8,12 @@
 import { once } from 'node:events'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { KafkaClientOptions } from '../client/index.ts'
-import { type RunningWorker, startWorker } from '../cluster/start-worker.ts'
-import type { WorkerEntry } from '../cluster/worker-entries.ts'
-import { basicAuthorization, type HttpEndpoint } from '../http/http-client.ts'
-import { CONTAINER_PORT_OFFSET, openPortRelay } from '../http/port-relay.ts'
-import { isPortInUse } from '../ports/claim-port.ts'
-import { listenOnFirstFreePort } from '../ports/free-ports.ts'
+import { basicAuthorization, type HttpEndpoint } from '../system/http/http-client.ts'
+import { CONTAINER_PORT_OFFSET, openPortRelay } from '../system/http/port-relay.ts'
+import { isPortInUse } from '../system/ports/claim-port.ts'
+import { listenOnFirstFreePort } from '../system/ports/free-ports.ts'
+import { type RunningWorker, startWorker } from '../system/threads/start-worker.ts'
+import type { WorkerEntry } from '../system/threads/worker-entries.ts'
 import type { ServiceSecurity } from './service-guard.ts'
 
 /** After this many crashes, only a request starts the thread again, so that a broken service does not loop. */

@@ -1,8 +1,8 @@
+import { type ClientAccess, createSecuredNetwork } from '../client/connection/secured-network.ts'
 import type { KafkaClientOptions } from '../client/index.ts'
-import { type ClientAccess, createSecuredNetwork } from '../net/secured-network.ts'
-import { tcpNetwork } from '../node/system/node-network.ts'
-import { systemClock } from '../node/system/system-clock.ts'
-import { systemRandom } from '../node/system/system-random.ts'
+import { tcpNetwork } from '../system/runtime/node-network.ts'
+import { systemClock } from '../system/runtime/system-clock.ts'
+import { systemRandom } from '../system/runtime/system-random.ts'
 
 /** Returns the runtime for a Kafka client. If `access` is null, the client uses neither TLS nor SASL. */
 export function createClientRuntime(access: ClientAccess | null): KafkaClientOptions['runtime'] {

@@ -1,14 +1,14 @@
 /** Gives each local cluster the lab for its applications. */
 
-import { createLab } from '../applications/control/create-lab.ts'
-import type { Observers } from '../applications/control/observers.ts'
-import type { OpenAuditor } from '../applications/control/run-auditor.ts'
-import type { ApplicationLab } from '../applications/model/application-lab.ts'
 import { KafkaClient } from '../client/index.ts'
-import type { LocalCluster } from '../cluster/local-cluster.ts'
-import type { RunningWorker } from '../cluster/start-worker.ts'
-import type { HttpEndpoint } from '../http/http-client.ts'
-import { counterFiles } from '../node/match-counter.ts'
+import type { ApplicationLab } from '../model/applications/application-lab.ts'
+import { createLab } from '../server/applications/control/create-lab.ts'
+import type { Observers } from '../server/applications/control/observers.ts'
+import type { OpenAuditor } from '../server/applications/control/run-auditor.ts'
+import type { LocalCluster } from '../server/cluster/local-cluster.ts'
+import { counterFiles } from '../server/node/match-counter.ts'
+import type { HttpEndpoint } from '../system/http/http-client.ts'
+import type { RunningWorker } from '../system/threads/start-worker.ts'
 import { createClientRuntime } from './client-runtime.ts'
 import { internalCredentials } from './internal-access.ts'
 import { labs } from './labs.ts'
@@ -28,7 +28,7 @@ export function attachLab(cluster: LocalCluster, observers: Observers): void {
     storeAssignments: (assignments) => cluster.directory.storeAssignments(assignments),
     openAuditor: async () => auditors.get(lab)?.() ?? null,
     openRegistry: async () => {
-      const { RegistryClient } = await import('../registry-client/registry-client.ts') // few clusters need it
+      const { RegistryClient } = await import('../client/registry/registry-client.ts') // few clusters need it
       const endpoint = registries.get(cluster)
       return endpoint === undefined
         ? null

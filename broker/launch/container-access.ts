@@ -3,9 +3,9 @@
  * therefore get a listener of their own, which advertises the name under which they reach this machine.
  */
 import { isLoopbackAddress } from '../base/ip-address.ts'
-import type { LocalCluster } from '../cluster/local-cluster.ts'
-import { additionalClientListeners, type ListenerSettings } from '../cluster/node-security.ts'
-import { CONTAINER_PORT_OFFSET } from '../http/port-relay.ts'
+import type { LocalCluster } from '../server/cluster/local-cluster.ts'
+import { additionalClientListeners, type ListenerSettings } from '../server/cluster/node-security.ts'
+import { CONTAINER_PORT_OFFSET } from '../system/http/port-relay.ts'
 
 /** The name of the listener for containers. */
 export const CONTAINER_LISTENER = 'CONTAINERS'

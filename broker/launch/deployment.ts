@@ -3,9 +3,9 @@
  * listener, on which the brokers, the services and the app reach the cluster whatever the file says.
  */
 
-import type { CompatibilityLevel } from '../base/compatibility-levels.ts'
-import type { LocalCluster } from '../cluster/local-cluster.ts'
-import type { ListenerSettings, ScramUser } from '../cluster/node-security.ts'
+import type { CompatibilityLevel } from '../model/compatibility-levels.ts'
+import type { LocalCluster } from '../server/cluster/local-cluster.ts'
+import type { ListenerSettings, ScramUser } from '../server/cluster/node-security.ts'
 import type { ServiceName } from './start-services.ts'
 
 /** Loupe's own super user in such a cluster. Many files define an `admin`, with rights of their own. */

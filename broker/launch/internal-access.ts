@@ -2,10 +2,11 @@
  * Connects Loupe's own clients (the supervisor, the schema registry and the demo) to a local cluster. They use the
  * inter-broker listener. See docs/internals/security.md.
  */
-import type { LocalCluster } from '../cluster/local-cluster.ts'
-import type { NodeSecurity } from '../cluster/node-security.ts'
-import type { ClientAccess } from '../net/secured-network.ts'
-import { nodeAccessFor } from '../node/node-credentials.ts'
+
+import type { ClientAccess } from '../client/connection/secured-network.ts'
+import type { LocalCluster } from '../server/cluster/local-cluster.ts'
+import type { NodeSecurity } from '../server/cluster/node-security.ts'
+import { nodeAccessFor } from '../server/node/security/node-credentials.ts'
 
 /** The addresses and credentials for an internal client. Plain data, so it can be sent to a worker thread. */
 export interface InternalAccess {

@@ -1,6 +1,6 @@
-import type { ApplicationLab } from '../applications/model/application-lab.ts'
 import { assert } from '../base/assert.ts'
-import type { LocalCluster } from '../cluster/local-cluster.ts'
+import type { ApplicationLab } from '../model/applications/application-lab.ts'
+import type { LocalCluster } from '../server/cluster/local-cluster.ts'
 
 /** The lab of each cluster. The supervisor cannot hold it, because it must not depend on the Kafka client. */
 export const labs = new WeakMap<object, ApplicationLab>()

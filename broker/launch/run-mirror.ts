@@ -1,15 +1,15 @@
 /** Runs a MirrorMaker 2 file in this process. */
 import path from 'node:path'
-import type { MirrorAllowance } from '../base/allowances.ts'
-import { parseProperties } from '../base/java-properties.ts'
+import { parseProperties } from '../data/text/java-properties.ts'
 import { readMirrorFile } from '../ecosystem/connect/connectors/mirror/mirror-file.ts'
 import { withAllowances } from '../ecosystem/connect/connectors/mirror/mirror-problem.ts'
 import { type FlowHost, runFlows } from '../ecosystem/connect/connectors/mirror/run-flows.ts'
-import { createLauncher } from '../ecosystem/threads/connect-launcher.ts'
-import { openClient } from '../node/open-client.ts'
-import { tcpNetwork } from '../node/system/node-network.ts'
-import { systemClock } from '../node/system/system-clock.ts'
-import { systemRandom } from '../node/system/system-random.ts'
+import type { MirrorAllowance } from '../model/allowances.ts'
+import { tcpNetwork } from '../system/runtime/node-network.ts'
+import { systemClock } from '../system/runtime/system-clock.ts'
+import { systemRandom } from '../system/runtime/system-random.ts'
+import { createLauncher } from './services/connect-launcher.ts'
+import { openClient } from './services/open-client.ts'
 
 interface MirrorOptions extends Pick<FlowHost, 'signal' | 'report' | 'approveWrites'> {
   readonly isDryRun: boolean

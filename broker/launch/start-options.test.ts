@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { KafkaError } from '../wire/kafka-error.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
 import { checkStartOptions, stringifyConfigs } from './start-options.ts'
 
 function validationError(options: unknown): readonly [string, string] {

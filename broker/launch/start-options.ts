@@ -5,18 +5,22 @@
 
 import path from 'node:path'
 import { isIpAddress, isIpv4Address, isWildcardAddress } from '../base/ip-address.ts'
-import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from '../base/kafka-releases.ts'
 import { isObject } from '../base/objects.ts'
-import { MAX_CONTROLLERS } from '../cluster/controller-layout.ts'
-import { DataDirectory } from '../cluster/data-directory.ts'
-import { MAX_BROKERS } from '../cluster/local-cluster.ts'
-import { ISOLATIONS } from '../cluster/node-host.ts'
-import { CONTROLLER_LISTENER, INTERNAL_LISTENER, SECURITY_PROTOCOLS } from '../cluster/node-security.ts'
-import { findStaticConfigProblems } from '../config/alter.ts'
-import { brokerConfigs } from '../config/broker-configs.ts'
 import { DIALECTS } from '../ecosystem/rest-proxy/proxy-options.ts'
-import { MAX_LOG_DIRECTORIES } from '../log/log-directories.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from '../model/kafka-releases.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
+import { MAX_CONTROLLERS } from '../server/cluster/controller-layout.ts'
+import { DataDirectory } from '../server/cluster/data-directory.ts'
+import { MAX_BROKERS } from '../server/cluster/local-cluster.ts'
+import { ISOLATIONS } from '../server/cluster/node-host.ts'
+import {
+  CONTROLLER_LISTENER,
+  INTERNAL_LISTENER,
+  SECURITY_PROTOCOLS,
+} from '../server/cluster/node-security.ts'
+import { findStaticConfigProblems } from '../server/config/alter.ts'
+import { brokerConfigs } from '../server/config/broker-configs.ts'
+import { MAX_LOG_DIRECTORIES } from '../server/log/directories/log-directories.ts'
 import { TIMER_PROFILES } from './timer-profiles.ts'
 
 /** The names of all options of `startCluster`. Other names are rejected. */

@@ -2,8 +2,8 @@
 import { once } from 'node:events'
 import { MessageChannel, type Worker } from 'node:worker_threads'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { launchThread } from '../cluster/launch.ts'
-import { CLUSTER_WORKERS } from '../cluster/worker-entries.ts'
+import { launchThread } from '../system/threads/launch.ts'
+import { CLUSTER_WORKERS } from '../system/threads/worker-entries.ts'
 import { type RunningCluster, startCluster } from './start-cluster.ts'
 import { startRegistry } from './start-services.ts'
 

@@ -1,10 +1,6 @@
 /** Starts the services of a local cluster, for the app, `npm run cluster` and the library. */
 
 import path from 'node:path'
-import type { LocalCluster } from '../cluster/local-cluster.ts'
-import { additionalClientListeners, usesSasl, usesTls } from '../cluster/node-security.ts'
-import type { RunningWorker } from '../cluster/start-worker.ts'
-import { CLUSTER_WORKERS } from '../cluster/worker-entries.ts'
 import { hasRunConnectors } from '../ecosystem/connect/system/marker-file.ts'
 import { prepareWorker } from '../ecosystem/connect/system/prepare-worker.ts'
 import type { ConnectOptions } from '../ecosystem/connect/worker-options.ts'
@@ -16,11 +12,15 @@ import {
   hostService,
   type ServiceDefinition,
 } from '../ecosystem/service.ts'
-import type { ServiceAccess } from '../ecosystem/threads/run-service.ts'
-import { createNodeDisk } from '../node/system/node-disk.ts'
+import type { LocalCluster } from '../server/cluster/local-cluster.ts'
+import { additionalClientListeners, usesSasl, usesTls } from '../server/cluster/node-security.ts'
+import { createNodeDisk } from '../system/runtime/node-disk.ts'
+import type { RunningWorker } from '../system/threads/start-worker.ts'
+import { CLUSTER_WORKERS } from '../system/threads/worker-entries.ts'
 import { observeRegistry, setLabRegistry } from './cluster-lab.ts'
 import { CONTAINER_LISTENER, containerHostsOf } from './container-access.ts'
 import { internalAccessOf } from './internal-access.ts'
+import type { ServiceAccess } from './services/run-service.ts'
 import { standInPortOf } from './stand-in-port.ts'
 
 /** The services of a cluster. The keys are also the names of their URLs in the JSON line and in the library. */

@@ -3,7 +3,7 @@
  * calculated from its id and the cluster's secret key, so the metadata log does not need to store the HMAC.
  */
 import { createHmac } from 'node:crypto'
-import type { DelegationTokenRecord } from '../wire/generated/delegation-token-record.ts'
+import type { DelegationTokenRecord } from '../protocol/generated/delegation-token-record.ts'
 import { createScramCredential, type ScramName, type StoredScramUser } from './sasl/scram.ts'
 
 /** Returns the HMAC of a token. The client uses the Base64-encoded HMAC as its password. */

@@ -5,8 +5,8 @@
 
 import { assert } from '../base/assert.ts'
 import { describeError } from '../base/logger.ts'
-import { JavaRegex } from '../serde/values/java-regex.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+import { JavaRegex } from '../data/serde/values/java-regex.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
 
 /** Returns the user name, or null if no rule matches the distinguished name. */
 export type PrincipalMapping = (distinguishedName: string) => string | null

@@ -2,6 +2,11 @@
  * A table for authorization tests. For each API that requires authorization, it lists a sample request and the
  * permissions that Apache Kafka requires.
  */
+
+import { errorNameOf } from '../protocol/kafka-error.ts'
+import { ZERO_UUID } from '../protocol/reader.ts'
+import { encodeBatch } from '../protocol/record-batch-records.ts'
+import type { ErrorName } from '../protocol/schema/errors.ts'
 import {
   type Acl,
   CLUSTER_RESOURCE_NAME,
@@ -12,10 +17,6 @@ import {
   RESOURCE,
   type ResourceType,
 } from '../security/acl.ts'
-import { errorNameOf } from '../wire/kafka-error.ts'
-import { ZERO_UUID } from '../wire/reader.ts'
-import { encodeBatch } from '../wire/record-batch-records.ts'
-import type { ErrorName } from '../wire/schema/errors.ts'
 
 /** Permission to perform an operation on a resource, as `[operation, resourceType, resourceName]`. */
 export type Permission = readonly [Operation, ResourceType, string]

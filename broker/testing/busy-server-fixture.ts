@@ -1,9 +1,9 @@
 /** A worker for `terminate-worker.integration.test.ts`. It serves HTTP, is nearly always busy with a message, and never stops by itself. */
 import { MessageChannel } from 'node:worker_threads'
 import { silentLogger } from '../base/logger.ts'
-import { runWorker } from '../cluster/run-worker.ts'
-import { jsonReply } from '../http/http-reply.ts'
-import { openHttpServer } from '../http/http-server.ts'
+import { jsonReply } from '../system/http/http-reply.ts'
+import { openHttpServer } from '../system/http/http-server.ts'
+import { runWorker } from '../system/threads/run-worker.ts'
 
 const BUSY_MS = 5
 

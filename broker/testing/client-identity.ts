@@ -1,6 +1,6 @@
-import type { ClientIdentity } from '../applications/model/messages.ts'
-import { identifyClient } from '../applications/observer/identify-client.ts'
-import type { Session } from '../handlers/session.ts'
+import type { ClientIdentity } from '../model/applications/messages.ts'
+import { identifyClient } from '../server/applications/observer/identify-client.ts'
+import type { Session } from '../server/handlers/session.ts'
 
 /** Returns what a broker would report for a connection. The login `admin` is a super user, and null has not logged in yet. */
 export function createIdentity(

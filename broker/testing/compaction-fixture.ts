@@ -1,10 +1,10 @@
-import type { CompactionResult } from '../log/compaction-pass.ts'
-import type { CompactionThrottle } from '../log/log-compaction.ts'
-import type { AppendResult } from '../log/log-types.ts'
-import type { PartitionLog } from '../log/partition-log.ts'
-import { encodeMarkerBatch } from '../wire/control-record.ts'
-import { type BatchHeader, splitBatches } from '../wire/record-batch.ts'
-import { type BatchInput, decodeRecords, encodeBatch } from '../wire/record-batch-records.ts'
+import { encodeMarkerBatch } from '../protocol/control-record.ts'
+import { type BatchHeader, splitBatches } from '../protocol/record-batch.ts'
+import { type BatchInput, decodeRecords, encodeBatch } from '../protocol/record-batch-records.ts'
+import type { CompactionResult } from '../server/log/compaction/compaction-pass.ts'
+import type { CompactionThrottle } from '../server/log/compaction/log-compaction.ts'
+import type { AppendResult } from '../server/log/log-types.ts'
+import type { PartitionLog } from '../server/log/partition-log.ts'
 
 /** Settings of a small compacted topic, with about two batches per segment. */
 export const COMPACTED_LOG_CONFIG = {

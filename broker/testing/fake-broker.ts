@@ -11,15 +11,15 @@ import {
   type NetworkListener,
 } from '../base/network.ts'
 import { MIB } from '../base/units.ts'
-import type { AnyApiCodec, ApiCodec } from '../wire/codec.ts'
-import { decodeRequestHeader } from '../wire/decode-request-header.ts'
-import { FrameAssembler, withLengthPrefix } from '../wire/frame.ts'
-import { apiVersions } from '../wire/generated/api-versions.ts'
-import { apiByKey } from '../wire/generated/table.ts'
-import { encodeResponseHeader } from '../wire/header.ts'
-import { errorCode } from '../wire/kafka-error.ts'
-import { Reader } from '../wire/reader.ts'
-import { Writer } from '../wire/writer.ts'
+import type { AnyApiCodec, ApiCodec } from '../protocol/codec.ts'
+import { decodeRequestHeader } from '../protocol/decode-request-header.ts'
+import { FrameAssembler, withLengthPrefix } from '../protocol/frame.ts'
+import { apiVersions } from '../protocol/generated/api-versions.ts'
+import { apiByKey } from '../protocol/generated/table.ts'
+import { encodeResponseHeader } from '../protocol/header.ts'
+import { errorCode } from '../protocol/kafka-error.ts'
+import { Reader } from '../protocol/reader.ts'
+import { Writer } from '../protocol/writer.ts'
 
 /** A script returns this value to close the connection. */
 export const CLOSE_CONNECTION = Symbol('close the connection')

@@ -1,11 +1,11 @@
 import { ManualClock } from '../base/clock.ts'
-import type { LogConfig } from '../base/log-config.ts'
 import { silentLogger } from '../base/logger.ts'
-import type { OpenLogOptions } from '../log/log-types.ts'
-import { DEFAULT_LOG_CONFIG } from '../log/log-types.ts'
-import { PartitionLog } from '../log/partition-log.ts'
-import { splitBatches } from '../wire/record-batch.ts'
-import { type BatchInput, decodeRecords, encodeBatch } from '../wire/record-batch-records.ts'
+import { splitBatches } from '../protocol/record-batch.ts'
+import { type BatchInput, decodeRecords, encodeBatch } from '../protocol/record-batch-records.ts'
+import type { LogConfig } from '../server/config/log-config.ts'
+import type { OpenLogOptions } from '../server/log/log-types.ts'
+import { DEFAULT_LOG_CONFIG } from '../server/log/log-types.ts'
+import { PartitionLog } from '../server/log/partition-log.ts'
 import { MemoryDisk } from './memory-disk.ts'
 
 /** A valid topic id. */

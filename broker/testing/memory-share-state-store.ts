@@ -1,6 +1,7 @@
 /** An in-memory `ShareStateStore` that replaces the share coordinators in tests of the group coordinator. */
 
-import { combineStateBatches } from '../share/state-batches.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
+import { combineStateBatches } from '../server/share/state-batches.ts'
 import {
   NO_START_OFFSET,
   type SharePartitionKey,
@@ -10,8 +11,7 @@ import {
   type StoredState,
   toCoordinatorKey,
   UNKNOWN_COUNT,
-} from '../share/state-store.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+} from '../server/share/state-store.ts'
 
 /** Stores share-partition states in a map. */
 export class MemoryShareStateStore implements ShareStateStore {

@@ -4,9 +4,9 @@ import { unreachable } from '../base/assert.ts'
 import type { Clock } from '../base/clock.ts'
 import { silentLogger } from '../base/logger.ts'
 import { SECOND_MS } from '../base/units.ts'
-import type { PartitionServices } from '../replication/partition.ts'
-import type { ReplicaManagerOptions } from '../replication/replica-manager-options.ts'
-import { KafkaError } from '../wire/kafka-error.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
+import type { PartitionServices } from '../server/replication/partition.ts'
+import type { ReplicaManagerOptions } from '../server/replication/replica-manager-options.ts'
 import { MemoryNetwork } from './memory-network.ts'
 
 /** Returns the dependencies for a partition that has no replicas on other brokers. */

@@ -5,18 +5,18 @@
  * currently reads.
  */
 import type { SeededRandom } from '../base/random.ts'
-import { type ClusterImage } from '../metadata/cluster-image.ts'
 import {
   decodeConsumerAssignment,
   decodeConsumerSubscription,
   encodeConsumerAssignment,
-} from '../wire/consumer-protocol.ts'
+} from '../protocol/consumer-protocol.ts'
 import type {
   ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatResponseInput,
-} from '../wire/generated/consumer-group-heartbeat.ts'
-import type { JoinGroupResponseInput } from '../wire/generated/join-group.ts'
-import type { SyncGroupResponseInput } from '../wire/generated/sync-group.ts'
+} from '../protocol/generated/consumer-group-heartbeat.ts'
+import type { JoinGroupResponseInput } from '../protocol/generated/join-group.ts'
+import type { SyncGroupResponseInput } from '../protocol/generated/sync-group.ts'
+import { type ClusterImage } from '../server/metadata/cluster-image.ts'
 import {
   encodeSubscription,
   type GroupFixture,

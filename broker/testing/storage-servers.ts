@@ -6,7 +6,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { AwsClient } from 'aws4fetch'
 import { expect, onTestFinished } from 'vitest'
-import { openPortRelay } from '../http/port-relay.ts'
+import { openPortRelay } from '../system/http/port-relay.ts'
 import { scaleTimeout } from './time-limits.ts'
 
 /** A conda environment with `minio-server` and `opensearch`. */

@@ -1,4 +1,4 @@
-import type { Topology } from '../group/streams/topology.ts'
+import type { Topology } from '../server/group/streams/topology.ts'
 
 /** An internal topic. Without `partitions`, the coordinator chooses its size. */
 export function internalTopic(name: string, partitions = 0) {

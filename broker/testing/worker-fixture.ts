@@ -2,7 +2,7 @@
  * A worker for `start-worker.test.ts`. It echoes every message with a prefix, and a test can make it fail at startup or
  * crash later.
  */
-import { runWorker } from '../cluster/run-worker.ts'
+import { runWorker } from '../system/threads/run-worker.ts'
 
 /** The data that the worker receives at startup. */
 export interface FixtureData {

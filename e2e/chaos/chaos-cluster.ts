@@ -5,8 +5,8 @@ import path from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { KafkaClient, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
-import type { Isolation } from '#broker/cluster/node-host'
 import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
+import type { Isolation } from '#broker/server/cluster/node-host'
 
 /** The settings of a chaos run: its duration, which nodes to kill, and how often. */
 export interface ChaosPlan {

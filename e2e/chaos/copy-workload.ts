@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Consumer, ConsumerRecord, KafkaClient, TransactionalProducer } from '#broker'
 import { type Random, SeededRandom } from '#broker/base/random'
 import type { RunningCluster } from '#broker/launch/start-cluster'
-import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import {
   type ChaosPlan,
   compareReplicas,

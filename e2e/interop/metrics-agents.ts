@@ -1,6 +1,6 @@
 /** Reads the metrics of an Apache Kafka broker from the two agents that Loupe supports. */
 import path from 'node:path'
-import { basicAuthorization } from '#broker/http/http-client'
+import { basicAuthorization } from '#broker/system/http/http-client'
 import type { Endpoint } from '../../electron/services/metrics/endpoint-reader.ts'
 import {
   computeSamples,

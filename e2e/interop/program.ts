@@ -1,6 +1,7 @@
 /** A client or tool that `npm run interop` tests. */
-import type { FindingKind } from '../../broker/applications/model/application.ts'
+
 import type { RunningCluster } from '../../broker/launch/start-cluster.ts'
+import type { FindingKind } from '../../broker/model/applications/application.ts'
 import type { CommandRunner } from './commands.ts'
 import type { javaCommand, ToolchainName } from './toolchains.ts'
 

@@ -1,6 +1,6 @@
 /** Waits for demo topics, which are created shortly after the cluster starts. */
 import { expect } from '@playwright/test'
-import { metadata } from '#broker/wire/generated/metadata'
+import { metadata } from '#broker/protocol/generated/metadata'
 import type { RawClient } from '../wire/raw-client.ts'
 
 /** Waits until the topic exists and resolves with its id. */

@@ -3,8 +3,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import type { KafkaClient } from '#broker'
+import { streamsGroupHeartbeat } from '#broker/protocol/generated/streams-group-heartbeat'
 import { STREAMS_JOIN } from '#broker/testing/streams-topology'
-import { streamsGroupHeartbeat } from '#broker/wire/generated/streams-group-heartbeat'
 import { openBackend } from '../../electron/cli/connection/backend.ts'
 import {
   fillCluster,

@@ -1,7 +1,7 @@
 /**
  * Tests that the page of a KIP-848 consumer group shows each member's current and target assignment during a rebalance.
  */
-import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
+import { consumerGroupHeartbeat } from '#broker/protocol/generated/consumer-group-heartbeat'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'

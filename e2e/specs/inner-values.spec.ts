@@ -1,5 +1,5 @@
 /** Tests the table, the inspector and Edit as new with content inside bytes and inside an `Any`. */
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import {
   anyField,
   avroEvent,

@@ -1,8 +1,8 @@
 /** Tests the records as a table, saved views, stars, and the export of lists. */
 import fs from 'node:fs'
 import type { Page } from '@playwright/test'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'

@@ -1,9 +1,9 @@
 /** A Streams group and a share group with dead letters in the app. The test plays the member; `npm run interop` has Java's. */
 import type { KafkaClient } from '#broker'
+import { shareGroupHeartbeat } from '#broker/protocol/generated/share-group-heartbeat'
+import { streamsGroupHeartbeat } from '#broker/protocol/generated/streams-group-heartbeat'
+import { streamsGroupTopologyDescriptionUpdate } from '#broker/protocol/generated/streams-group-topology-description-update'
 import { STREAMS_JOIN } from '#broker/testing/streams-topology'
-import { shareGroupHeartbeat } from '#broker/wire/generated/share-group-heartbeat'
-import { streamsGroupHeartbeat } from '#broker/wire/generated/streams-group-heartbeat'
-import { streamsGroupTopologyDescriptionUpdate } from '#broker/wire/generated/streams-group-topology-description-update'
 import { expect, test } from '../fixtures.ts'
 import { withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'

@@ -1,8 +1,8 @@
 /** Writes one record under generated CEL conditions, with Confluent's Python serializer and with Loupe. */
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { withConditions } from '#broker/registry-client/write-rules'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { withConditions } from '#broker/client/registry/write-rules'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { pickSeed } from '#broker/testing/case-counts'
 import { REQUIRES_PYTHON, runPython } from './external-clients.ts'
 

@@ -5,9 +5,9 @@
  */
 import { Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
-import { consumerGroupDescribe } from '#broker/wire/generated/consumer-group-describe'
-import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
-import { listGroups } from '#broker/wire/generated/list-groups'
+import { consumerGroupDescribe } from '#broker/protocol/generated/consumer-group-describe'
+import { consumerGroupHeartbeat } from '#broker/protocol/generated/consumer-group-heartbeat'
+import { listGroups } from '#broker/protocol/generated/list-groups'
 import { REQUIRES_JAVA, REQUIRES_PYTHON, runJava, runPython } from './external-clients.ts'
 import {
   createRecord,

@@ -5,8 +5,8 @@ import { Consumer, ProduceAcks, Producer, stringDeserializers, stringSerializers
 import { Kafka, logLevel } from 'kafkajs'
 import { afterEach, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
+import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { KafkajsReaderInput } from './kafkajs-reader.ts'
 import {
   kcatConfigArgs,

@@ -6,9 +6,9 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
+import { updateFeatures } from '#broker/protocol/generated/update-features'
+import { errorNameOf } from '#broker/protocol/kafka-error'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { updateFeatures } from '#broker/wire/generated/update-features'
-import { errorNameOf } from '#broker/wire/kafka-error'
 import { JAVA_FLAGS, REQUIRES_JAVA } from './external-clients.ts'
 import { uniqueName, useCluster } from './wire-cluster.ts'
 

@@ -3,17 +3,17 @@
  * requests are created from the schemas, so new APIs are included automatically.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { brokerHandlerTable } from '#broker/handlers/table'
-import type { AnyApiCodec } from '#broker/wire/codec'
-import { findCoordinator } from '#broker/wire/generated/find-coordinator'
-import { initProducerId } from '#broker/wire/generated/init-producer-id'
-import { metadata } from '#broker/wire/generated/metadata'
-import { offsetCommit } from '#broker/wire/generated/offset-commit'
-import { offsetFetch } from '#broker/wire/generated/offset-fetch'
-import { encodeBatch } from '#broker/wire/record-batch-records'
-import type { ApiSchema, Field, Fields } from '#broker/wire/schema/schema-dsl'
-import { loadApis } from '#broker/wire/testing/load-schemas'
-import { fieldDefault, includesVersion } from '#broker/wire/testing/schema-arbitrary'
+import type { AnyApiCodec } from '#broker/protocol/codec'
+import { findCoordinator } from '#broker/protocol/generated/find-coordinator'
+import { initProducerId } from '#broker/protocol/generated/init-producer-id'
+import { metadata } from '#broker/protocol/generated/metadata'
+import { offsetCommit } from '#broker/protocol/generated/offset-commit'
+import { offsetFetch } from '#broker/protocol/generated/offset-fetch'
+import { encodeBatch } from '#broker/protocol/record-batch-records'
+import type { ApiSchema, Field, Fields } from '#broker/protocol/schema/schema-dsl'
+import { loadApis } from '#broker/protocol/testing/load-schemas'
+import { fieldDefault, includesVersion } from '#broker/protocol/testing/schema-arbitrary'
+import { brokerHandlerTable } from '#broker/server/handlers/table'
 import { LARGE_INTEGERS } from './invalid-requests.ts'
 import {
   createRecord,

@@ -4,10 +4,10 @@
  */
 import * as fc from 'fast-check'
 import { type Int64, toInt64 } from '#broker/base/int64'
-import { ZERO_UUID } from '#broker/wire/reader'
-import { encodeBatch } from '#broker/wire/record-batch-records'
-import type { Field, Fields } from '#broker/wire/schema/schema-dsl'
-import { fieldDefault, includesVersion } from '#broker/wire/testing/schema-arbitrary'
+import { ZERO_UUID } from '#broker/protocol/reader'
+import { encodeBatch } from '#broker/protocol/record-batch-records'
+import type { Field, Fields } from '#broker/protocol/schema/schema-dsl'
+import { fieldDefault, includesVersion } from '#broker/protocol/testing/schema-arbitrary'
 
 const INTEGERS = [-2, -1, 0, 1, 2, 3, 5, 100]
 

@@ -1,7 +1,7 @@
 /** Tests the cluster with kafkajs 2, a client from 2023 that uses older API versions. */
 import kafkajs, { CompressionTypes, Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
-import { type CompressionName, compress, decompress } from '#broker/wire/compression/codec'
+import { type CompressionName, compress, decompress } from '#broker/protocol/compression/codec'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap } = useCluster()

@@ -1,9 +1,9 @@
 /** Starts a cluster with the value 2^63-1 for every config of type LONG. */
 import { describe, expect, it } from 'vitest'
-import { brokerConfigs } from '#broker/config/broker-configs'
-import { type ConfigCatalogue, MAX_LONG } from '#broker/config/definition'
-import { topicConfigs } from '#broker/config/topic-configs'
-import { describeConfigs } from '#broker/wire/generated/describe-configs'
+import { describeConfigs } from '#broker/protocol/generated/describe-configs'
+import { brokerConfigs } from '#broker/server/config/broker-configs'
+import { type ConfigCatalogue, MAX_LONG } from '#broker/server/config/definition'
+import { topicConfigs } from '#broker/server/config/topic-configs'
 import { createRecord, createTopic, responseErrorName, sendFetch, sendProduce } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
 import { useCluster } from './wire-cluster.ts'

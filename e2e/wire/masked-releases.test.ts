@@ -1,7 +1,7 @@
 /** A secret that the masker of an earlier release hides must stay hidden: with the same rules, and with today's defaults. */
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { Masker, type MaskerRules } from '#broker/serde/masker'
+import { Masker, type MaskerRules } from '#broker/data/masking/masker'
 import { skipUnless } from '#broker/testing/requirements'
 import { DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
 import {

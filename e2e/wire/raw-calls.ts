@@ -1,14 +1,14 @@
 /** Sends common requests with `RawClient`. */
 
+import { createTopics } from '#broker/protocol/generated/create-topics'
+import { fetch } from '#broker/protocol/generated/fetch'
+import { findCoordinator } from '#broker/protocol/generated/find-coordinator'
+import { metadata } from '#broker/protocol/generated/metadata'
+import { produce } from '#broker/protocol/generated/produce'
+import { errorNameOf } from '#broker/protocol/kafka-error'
+import { splitBatches } from '#broker/protocol/record-batch'
+import { type BatchInput, encodeBatch } from '#broker/protocol/record-batch-records'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { createTopics } from '#broker/wire/generated/create-topics'
-import { fetch } from '#broker/wire/generated/fetch'
-import { findCoordinator } from '#broker/wire/generated/find-coordinator'
-import { metadata } from '#broker/wire/generated/metadata'
-import { produce } from '#broker/wire/generated/produce'
-import { errorNameOf } from '#broker/wire/kafka-error'
-import { splitBatches } from '#broker/wire/record-batch'
-import { type BatchInput, encodeBatch } from '#broker/wire/record-batch-records'
 import type { RawClient } from './raw-client.ts'
 
 /** The first Produce and Fetch versions that use topic ids. */

@@ -1,11 +1,11 @@
 /** A Kafka test client that does not validate what it sends. It can send any bytes, and any request in any version. */
 import net from 'node:net'
+import type { ApiCodec } from '#broker/protocol/codec'
+import { FrameAssembler, withLengthPrefix } from '#broker/protocol/frame'
+import { decodeResponseHeader, encodeRequestHeader } from '#broker/protocol/header'
+import { Reader } from '#broker/protocol/reader'
+import { Writer } from '#broker/protocol/writer'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import type { ApiCodec } from '#broker/wire/codec'
-import { FrameAssembler, withLengthPrefix } from '#broker/wire/frame'
-import { decodeResponseHeader, encodeRequestHeader } from '#broker/wire/header'
-import { Reader } from '#broker/wire/reader'
-import { Writer } from '#broker/wire/writer'
 
 /** Maximum time to wait for a response or for the broker to close the connection. */
 const RESPONSE_TIMEOUT_MS = scaleTimeout(10_000)

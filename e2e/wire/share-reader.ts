@@ -2,12 +2,12 @@
  * A share group member for tests. It sends heartbeats to the coordinator, opens one share session with each partition
  * leader, and acknowledges every record. It also collects error codes, and detects redelivery of acknowledged records.
  */
-import { metadata } from '#broker/wire/generated/metadata'
-import { shareAcknowledge } from '#broker/wire/generated/share-acknowledge'
-import { shareFetch } from '#broker/wire/generated/share-fetch'
-import { shareGroupHeartbeat } from '#broker/wire/generated/share-group-heartbeat'
-import { splitBatches } from '#broker/wire/record-batch'
-import { decodeRecords } from '#broker/wire/record-batch-records'
+import { metadata } from '#broker/protocol/generated/metadata'
+import { shareAcknowledge } from '#broker/protocol/generated/share-acknowledge'
+import { shareFetch } from '#broker/protocol/generated/share-fetch'
+import { shareGroupHeartbeat } from '#broker/protocol/generated/share-group-heartbeat'
+import { splitBatches } from '#broker/protocol/record-batch'
+import { decodeRecords } from '#broker/protocol/record-batch-records'
 import { findCoordinatorAddress, responseErrorName, type Topic } from './raw-calls.ts'
 import { ConnectionClosedError, RawClient } from './raw-client.ts'
 

@@ -9,22 +9,22 @@ import type { Worker } from 'node:worker_threads'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { NEWEST_RELEASE, systemRuntime } from '#broker'
 import { ManualClock } from '#broker/base/clock'
-import { FIRST_CONTROLLER_ID } from '#broker/cluster/controller-layout'
-import type * as launching from '#broker/cluster/launch'
-import { LocalCluster } from '#broker/cluster/local-cluster'
+import { ClientConnection } from '#broker/client/connection/client-connection'
 import { openLocalCluster } from '#broker/launch/start-cluster'
-import { ClientConnection } from '#broker/net/client-connection'
+import { createTopics } from '#broker/protocol/generated/create-topics'
+import { metadata } from '#broker/protocol/generated/metadata'
+import { FIRST_CONTROLLER_ID } from '#broker/server/cluster/controller-layout'
+import { LocalCluster } from '#broker/server/cluster/local-cluster'
+import type * as launching from '#broker/system/threads/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { createTopics } from '#broker/wire/generated/create-topics'
-import { metadata } from '#broker/wire/generated/metadata'
 
 const READY_TIMEOUT_MS = scaleTimeout(10_000)
 
 /** All node threads that the supervisor has started. A test can terminate a thread directly to simulate a crash. */
 const threads = vi.hoisted((): Worker[] => [])
-vi.mock('#broker/cluster/launch', async (importActual) => {
+vi.mock('#broker/system/threads/launch', async (importActual) => {
   const actual = await importActual<typeof launching>()
   return {
     ...actual,

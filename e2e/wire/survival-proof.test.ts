@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import kafkajs from 'kafkajs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { HttpServer } from '#broker/http/http-server'
+import type { HttpServer } from '#broker/system/http/http-server'
 import { CASE_STEP } from '#broker/testing/case-counts'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { openControlPort } from '../../electron/control/control-port.ts'

@@ -2,7 +2,7 @@
 import { Kafka, logLevel } from 'kafkajs'
 import { expect, it, onTestFinished } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { S3Store } from '#broker/log/remote/s3-store'
+import { S3Store } from '#broker/server/log/remote/s3-store'
 import { skipUnless } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { SERVERS, startMinio } from '#broker/testing/storage-servers'

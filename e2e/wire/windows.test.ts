@@ -15,12 +15,12 @@ import { toWindowsPath, WINE, WineMachine } from './wine-machine.ts'
 
 /** The code that touches real files, processes and ports. */
 const UNIT_TESTS = [
-  'broker/cluster/',
-  'broker/ports/',
-  'broker/http/',
-  'broker/node/system/node-disk',
-  'broker/node/system/port-listener',
-  'broker/log/log-manager',
+  'broker/server/cluster/',
+  'broker/system/ports/',
+  'broker/system/http/',
+  'broker/system/runtime/node-disk',
+  'broker/system/runtime/port-listener',
+  'broker/server/log/directories/log-manager',
   'electron/store/database',
   'electron/store/json-store',
   'electron/platform/',

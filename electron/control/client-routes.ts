@@ -1,17 +1,18 @@
 /** The routes of the control port that see and break applications. Bodies and answers are plain JSON. */
-import type { ApplicationLab } from '#broker/applications/model/application-lab'
-import { FaultError } from '#broker/applications/model/fault'
-import { parseAssignment } from '#broker/applications/model/parse-assignment'
+
+import { fieldsOf } from '#broker/base/objects'
+import type { ApplicationLab } from '#broker/model/applications/application-lab'
+import { FaultError } from '#broker/model/applications/fault'
+import { parseAssignment } from '#broker/model/applications/parse-assignment'
 import {
   parseFaultAction,
   parseFaultRule,
   parseSurvivalOptions,
-} from '#broker/applications/model/parse-fault'
-import { fieldsOf } from '#broker/base/objects'
-import { HttpError } from '#broker/http/http-error'
-import { jsonReply } from '#broker/http/http-reply'
-import type { HttpRequest } from '#broker/http/http-request'
-import type { HttpRoute } from '#broker/http/http-routes'
+} from '#broker/model/applications/parse-fault'
+import { HttpError } from '#broker/system/http/http-error'
+import { jsonReply } from '#broker/system/http/http-reply'
+import type { HttpRequest } from '#broker/system/http/http-request'
+import type { HttpRoute } from '#broker/system/http/http-routes'
 
 const STATUSES = { 'invalid-input': 400, 'not-found': 404, 'cluster-error': 409 }
 

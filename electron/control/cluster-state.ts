@@ -2,11 +2,11 @@
 
 import { throwFirstError } from '#broker/client/failures'
 import type { ConfigResource, KafkaClient } from '#broker/client/index'
-import { MIN_ISR_CONFIG } from '#broker/metadata/cluster-configs'
-import { CONFIG_RESOURCE } from '#broker/metadata/configs'
-import { SCHEMAS_TOPIC } from '#broker/node/schema-cache'
-import { listConfigResources } from '#broker/wire/generated/list-config-resources'
-import { KafkaError } from '#broker/wire/kafka-error'
+import { listConfigResources } from '#broker/protocol/generated/list-config-resources'
+import { KafkaError } from '#broker/protocol/kafka-error'
+import { MIN_ISR_CONFIG } from '#broker/server/metadata/cluster-configs'
+import { CONFIG_RESOURCE } from '#broker/server/metadata/configs'
+import { SCHEMAS_TOPIC } from '#broker/server/node/schema-cache'
 import { AppError } from '#contract/errors'
 
 /** The `ConfigSource` of a value that was set on the resource itself. */

@@ -1,6 +1,7 @@
 /** Decides whether an application has used a cluster. Otherwise, a check has nothing to judge. */
-import type { Application } from '#broker/applications/model/application'
-import { formatNames } from '#broker/base/format-names'
+
+import { formatNames } from '#broker/data/text/format-names'
+import type { Application } from '#broker/model/applications/application'
 import { isDemoClient } from '#contract/logic/demo-shop'
 
 export interface ClusterUse {

@@ -1,7 +1,7 @@
-import { formatNames } from '#broker/base/format-names'
 import { partitionKey } from '#broker/base/partition-key'
 import { throwFirstError } from '#broker/client/failures'
 import type { KafkaClient } from '#broker/client/index'
+import { formatNames } from '#broker/data/text/format-names'
 import { MAX_NAMED_ITEMS } from './group-facts.ts'
 import { readRanges } from './record-baseline.ts'
 import { readOffsets } from './test-cluster.ts'

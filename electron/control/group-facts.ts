@@ -1,10 +1,11 @@
 /** Reads what the waits need to know of a group. */
-import { formatNames } from '#broker/base/format-names'
+
 import { throwFirstError } from '#broker/client/failures'
 import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } from '#broker/client/index'
-import { compileTopicRegex } from '#broker/group/consumer/topic-regex'
-import { decodeSubscribedTopics } from '#broker/wire/consumer-protocol'
-import { describeGroups } from '#broker/wire/generated/describe-groups'
+import { formatNames } from '#broker/data/text/format-names'
+import { decodeSubscribedTopics } from '#broker/protocol/consumer-protocol'
+import { describeGroups } from '#broker/protocol/generated/describe-groups'
+import { compileTopicRegex } from '#broker/server/group/consumer/topic-regex'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/text/format-number'
 import { runOnBrokers, type TestCluster } from './test-cluster.ts'

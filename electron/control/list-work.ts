@@ -1,7 +1,7 @@
 import type { HostedService } from '#broker'
 import { fieldsOf } from '#broker/base/objects'
-import { HttpClient } from '#broker/http/http-client'
-import { systemRuntime } from '#broker/node/system/system-runtime'
+import { HttpClient } from '#broker/system/http/http-client'
+import { systemRuntime } from '#broker/system/runtime/system-runtime'
 import { AppError } from '#contract/errors'
 import { DEFAULT_TIMEOUT_MS, type TestCluster } from './test-cluster.ts'
 

@@ -5,10 +5,10 @@
  */
 
 import { labOf } from '#broker'
-import { isDefaultName, toApplicationName } from '#broker/applications/model/client-name'
-import type { TopicLookup } from '#broker/applications/model/topic-lookup'
 import type { ClusterMetadata, GroupDescription } from '#broker/client/index'
-import type { TaskResult } from '#broker/cluster/control-messages'
+import { isDefaultName, toApplicationName } from '#broker/model/applications/client-name'
+import type { TopicLookup } from '#broker/model/applications/topic-lookup'
+import type { TaskResult } from '#broker/server/cluster/control-messages'
 import { listAssigned } from './group-facts.ts'
 import { runOnBrokers, type TestCluster } from './test-cluster.ts'
 

@@ -1,14 +1,14 @@
 import { fieldsOf, tryParseJson } from '#broker/base/objects'
-import { HttpClient } from '#broker/http/http-client'
-import { SCHEMAS_TOPIC } from '#broker/node/schema-cache'
-import { systemRuntime } from '#broker/node/system/system-runtime'
 import {
   formerSubjectOf,
   isRetiredSubject,
   parseSubject,
   qualifySubject,
   RETIRED_SUBJECT,
-} from '#broker/registry-client/subject-name'
+} from '#broker/client/registry/subject-name'
+import { SCHEMAS_TOPIC } from '#broker/server/node/schema-cache'
+import { HttpClient } from '#broker/system/http/http-client'
+import { systemRuntime } from '#broker/system/runtime/system-runtime'
 import { AppError } from '#contract/errors'
 import { DEFAULT_TIMEOUT_MS, readOffsets, type TestCluster } from './test-cluster.ts'
 

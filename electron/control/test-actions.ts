@@ -1,11 +1,11 @@
 /** The actions of the test control. Each checks its input, which comes from the library or from a route. */
 import { z } from 'zod'
 import { createClientRuntime, internalAccessOf } from '#broker'
-import { observeTest } from '#broker/applications/control/create-lab'
 import { HOUR_MS } from '#broker/base/units'
 import { throwFirstError } from '#broker/client/failures'
 import { KafkaClient } from '#broker/client/index'
 import { labOf } from '#broker/launch/labs'
+import { observeTest } from '#broker/server/applications/control/create-lab'
 import { AUDIT_FIELDS } from '#contract/audit'
 import { AppError } from '#contract/errors'
 import { TopicName } from '#contract/values'

@@ -1,10 +1,10 @@
 /** The routes of the control port that wait, read, write and reset. */
 import { fieldsOf } from '#broker/base/objects'
-import { HttpError } from '#broker/http/http-error'
-import { jsonReply } from '#broker/http/http-reply'
-import type { HttpRoute } from '#broker/http/http-routes'
-import { getJsonProperty, parseJsonNode } from '#broker/serde/json-text/json-node'
-import { KafkaError } from '#broker/wire/kafka-error'
+import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
+import { KafkaError } from '#broker/protocol/kafka-error'
+import { HttpError } from '#broker/system/http/http-error'
+import { jsonReply } from '#broker/system/http/http-reply'
+import type { HttpRoute } from '#broker/system/http/http-routes'
 import type { TestActions } from './test-actions.ts'
 
 /** A timeout is not 408, which clients repeat by themselves. */

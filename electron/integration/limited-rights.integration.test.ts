@@ -2,10 +2,10 @@
 
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { KafkaClient } from '#broker'
+import { alterUserScramCredentials } from '#broker/protocol/generated/alter-user-scram-credentials'
+import { describeUserScramCredentials } from '#broker/protocol/generated/describe-user-scram-credentials'
 import { saltPassword } from '#broker/security/sasl/scram'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { alterUserScramCredentials } from '#broker/wire/generated/alter-user-scram-credentials'
-import { describeUserScramCredentials } from '#broker/wire/generated/describe-user-scram-credentials'
 import type { AppClient } from '#contract'
 import { listMessages, selectCaveats } from '#contract/caveat'
 import type { ConnectionId } from '#contract/values'

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { basicAuthorization } from '#broker/http/http-client'
+import { basicAuthorization } from '#broker/system/http/http-client'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionInput, type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { KsqlEvent, RemoteEngine } from '#contract/ksql'

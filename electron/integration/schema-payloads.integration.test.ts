@@ -1,9 +1,9 @@
 /** Reads records whose keys and values have schemas, with a real cluster and its schema registry. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import type { SchemaText } from '#broker/serde/schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import type { SchemaText } from '#broker/data/serde/schema-codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'

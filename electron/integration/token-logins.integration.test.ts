@@ -10,10 +10,10 @@ import { Worker } from 'node:worker_threads'
 import { jwtVerify, UnsecuredJWT } from 'jose'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type RunningCluster, systemRuntime } from '#broker'
-import { resumeLogins } from '#broker/http/cancelled-logins'
-import { LoginPrompts } from '#broker/http/login-prompts'
-import { runProgram } from '#broker/http/user-program'
-import { startExchange } from '#broker/net/sasl-login'
+import { startExchange } from '#broker/client/connection/sasl-login'
+import { resumeLogins } from '#broker/system/http/cancelled-logins'
+import { LoginPrompts } from '#broker/system/http/login-prompts'
+import { runProgram } from '#broker/system/http/user-program'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
@@ -172,7 +172,7 @@ describe('a token command', REQUIRES_LINUX, () => {
     expect(await runs).toMatchObject([{ reason: { message } }, { reason: { message } }])
 
     install('token', `echo ${TOKEN}`)
-    const module = new URL('../../broker/http/user-program.ts', import.meta.url).href
+    const module = new URL('../../broker/system/http/user-program.ts', import.meta.url).href
     const code = `import('${module}').then((module) => module.startProgram(${JSON.stringify(program)}))`
     await expect(once(new Worker(code, { eval: true }), 'exit')).rejects.toThrow(message)
     await expect(runProgram(program, { maxBytes: 1_000 })).rejects.toThrow(message)

@@ -1,7 +1,7 @@
 /** What `loupe cluster` prints. */
 import { type ClusterServices, containerAddressesOf, type LocalCluster, STALL_MESSAGES } from '#broker'
-import { NAMED_LIKE_CA } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
+import { NAMED_LIKE_CA } from '#broker/model/fixed-phrases'
 import type { ControlServer } from '../control/control-port.ts'
 
 export function printProblems(error: unknown): void {

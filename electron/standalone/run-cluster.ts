@@ -23,7 +23,7 @@ import {
 import { describeError } from '#broker/base/logger'
 import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
 import { SERVICE_NAMES } from '#broker/launch/start-services'
-import { isPortInUse } from '#broker/ports/claim-port'
+import { isPortInUse } from '#broker/system/ports/claim-port'
 import type { Demo } from '../../resources/demo/demo.ts'
 import { type ControlServer, openControlPort, openLabPort } from '../control/control-port.ts'
 import { type OpenTestControl, openTestControl } from '../control/open-test-control.ts'

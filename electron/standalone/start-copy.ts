@@ -1,7 +1,7 @@
 /** The `.loupe` file with which a cluster starts: `loupe cluster --from`, and the library's option `from`. */
 import type { LocalCluster } from '#broker'
 import { loadCopy, restoreCopy } from '#broker/launch/load-copy'
-import { openCopyFile } from '#broker/node/loupe-file/copy-file'
+import { openCopyFile } from '#broker/server/loupe-file/copy-file'
 import { describeCopy } from '#contract/logic/copies/describe-copy'
 import { summarizeCopy } from '../services/shared/cluster/summarize-copy.ts'
 

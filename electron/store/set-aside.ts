@@ -5,7 +5,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describeError, type Logger } from '#broker/base/logger'
-import { renameSync } from '#broker/files/held-files'
+import { renameSync } from '#broker/system/files/held-files'
 import type { SetAsideFile } from '#contract/system'
 
 /** Matches `NAME.unreadable-NUMBER`. */

@@ -1,9 +1,9 @@
 /** Stores the user's settings on disk. */
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { Listeners } from '#broker/base/listeners'
 import type { Logger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
+import { Listeners } from '#broker/model/listeners'
 import { ADDED_FIELD_RULES, DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
 import { DEFAULT_SETTINGS, Settings } from '#contract/settings'
 import { JsonStore } from './json-store.ts'

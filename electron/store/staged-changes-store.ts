@@ -1,8 +1,8 @@
 /** Stores the staged changes of each connection on disk. */
 import path from 'node:path'
 import { z } from 'zod'
-import { Listeners } from '#broker/base/listeners'
 import type { Logger } from '#broker/base/logger'
+import { Listeners } from '#broker/model/listeners'
 import { ClusterChange } from '#contract/changes'
 import type { ConnectionId } from '#contract/values'
 import { JsonStore } from './json-store.ts'

@@ -1,7 +1,7 @@
 /** Random Avro schemas with random payloads. */
 import * as fc from 'fast-check'
 import { fieldsOf } from '#broker/base/objects'
-import { writeVarint } from '#broker/wire/record'
+import { writeVarint } from '#broker/protocol/record'
 
 /** Tricky strings: some need JSON escapes, some look like booleans or numbers, and some equal field names. */
 export const TRICKY_STRINGS = [

@@ -1,10 +1,10 @@
 /** Builds one record of each format, valid and broken, with another canary in each place that can hold text or bytes. */
 import zlib from 'node:zlib'
 import type { Random } from '#broker/base/random'
-import { cborCodec } from '#broker/serde/formats/cbor'
-import { messagePackCodec } from '#broker/serde/formats/message-pack'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { cborCodec } from '#broker/data/serde/formats/cbor'
+import { messagePackCodec } from '#broker/data/serde/formats/message-pack'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 
 export const CANARY_SCHEMAS = {
   AVRO: JSON.stringify({

@@ -2,8 +2,8 @@
 
 import { KafkaClient, pollRanges, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import type { KafkaRecord } from '#broker/protocol/record'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import type { KafkaRecord } from '#broker/wire/record'
 import { listMessages } from '#contract/caveat'
 import type { GuardMode } from '#contract/connections'
 import { type Copy, CopySpec, type CopySpecInput, type TopicSource } from '#contract/copy'

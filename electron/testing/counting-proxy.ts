@@ -3,10 +3,10 @@
 import { once } from 'node:events'
 import net from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { apiByKey } from '#broker/wire/generated/table'
-import { decodeResponseHeader } from '#broker/wire/header'
-import { errorNameOf } from '#broker/wire/kafka-error'
-import { Reader } from '#broker/wire/reader'
+import { apiByKey } from '#broker/protocol/generated/table'
+import { decodeResponseHeader } from '#broker/protocol/header'
+import { errorNameOf } from '#broker/protocol/kafka-error'
+import { Reader } from '#broker/protocol/reader'
 
 const LENGTH_BYTES = 4
 

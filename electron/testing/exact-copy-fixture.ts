@@ -4,8 +4,8 @@ import { promisify } from 'node:util'
 import type { KafkaClient } from '#broker'
 import type { Random } from '#broker/base/random'
 import { throwFirstError } from '#broker/client/failures'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
-import { COMPRESSION_NAMES } from '#broker/wire/compression/codec'
+import { COMPRESSION_NAMES } from '#broker/protocol/compression/codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 
 /** Ten years before this was written, so that every retention would delete the records. */
 export const FIRST_TIME_MS = 1_450_000_000_000

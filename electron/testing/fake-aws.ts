@@ -8,7 +8,7 @@ import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { onTestFinished, vi } from 'vitest'
 import { HOUR_MS } from '#broker/base/units'
-import { nodeHttp } from '#broker/http/node-http'
+import { nodeHttp } from '#broker/system/http/node-http'
 
 /** A request to the mock. `caller` is the access key id with the region of the signature, or the SSO token. */
 interface AwsRequest {

@@ -2,7 +2,7 @@
 import type http from 'node:http'
 import { json } from 'node:stream/consumers'
 import { z } from 'zod'
-import { nodeHttp } from '#broker/http/node-http'
+import { nodeHttp } from '#broker/system/http/node-http'
 
 const FRAMES = '\tat org.apache.flink.Something.run(Something.java:1)\n'.repeat(150)
 

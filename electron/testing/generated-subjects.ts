@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { assert } from '#broker/base/assert'
 import { fieldsOf } from '#broker/base/objects'
 import { SeededRandom } from '#broker/base/random'
-import { nodeHttp } from '#broker/http/node-http'
+import { nodeHttp } from '#broker/system/http/node-http'
 
 const Version = z.looseObject({ id: z.number(), schema: z.string() })
 const SETTINGS = {

@@ -1,7 +1,7 @@
 /** Stands between Loupe and an HTTP service without TLS, and tells the test of each request. */
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
-import { nodeHttp } from '#broker/http/node-http'
+import { nodeHttp } from '#broker/system/http/node-http'
 
 /**
  * `onRequest` gets the method and the path. The request waits for its result before it goes to `url`. If `answer` returns

@@ -6,8 +6,8 @@ import net, { type AddressInfo } from 'node:net'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { systemRuntime } from '#broker'
-import { ServiceClient, type ServiceRequest } from '#broker/http/service-client'
 import { createAuthority, createCertificate } from '#broker/security/certificates'
+import { ServiceClient, type ServiceRequest } from '#broker/system/http/service-client'
 import { startFakeKubelet } from './fake-kubelet.ts'
 
 const MAX_ATTEMPTS = 400

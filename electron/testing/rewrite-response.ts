@@ -1,9 +1,9 @@
 /** Changes the responses of a broker, for the `intercept` of a counting proxy. */
-import { withLengthPrefix } from '#broker/wire/frame'
-import { apiByKey } from '#broker/wire/generated/table'
-import { decodeResponseHeader } from '#broker/wire/header'
-import { Reader } from '#broker/wire/reader'
-import { Writer } from '#broker/wire/writer'
+import { withLengthPrefix } from '#broker/protocol/frame'
+import { apiByKey } from '#broker/protocol/generated/table'
+import { decodeResponseHeader } from '#broker/protocol/header'
+import { Reader } from '#broker/protocol/reader'
+import { Writer } from '#broker/protocol/writer'
 
 const LENGTH_BYTES = 4
 

@@ -1,6 +1,6 @@
 /** A fake Kafka client for scan tests. It serves real record batches from simulated partitions. */
 import { KafkaError } from '#broker'
-import { encodeBatch } from '#broker/wire/record-batch-records'
+import { encodeBatch } from '#broker/protocol/record-batch-records'
 import type { ScanInput } from '#contract/messages'
 import type { ScanOptions } from '../services/messages/scan.ts'
 

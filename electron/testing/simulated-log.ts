@@ -1,7 +1,7 @@
 /** A client of one topic whose batches a function creates, so that a search can be tried on any size without storing it. */
 import { type FetchedPartition, type KafkaClient, KafkaError } from '#broker'
-import type { RecordInput } from '#broker/wire/record'
-import { encodeBatch } from '#broker/wire/record-batch-records'
+import type { RecordInput } from '#broker/protocol/record'
+import { encodeBatch } from '#broker/protocol/record-batch-records'
 
 export interface SimulatedPartition {
   readonly recordCount: number

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { systemRuntime } from '#broker'
-import { LoginPrompts } from '#broker/http/login-prompts'
+import { LoginPrompts } from '#broker/system/http/login-prompts'
 import type { AppServices } from '#contract'
 import { OWN_WORKER } from '#contract/connect'
 import { splitConnectUrls } from '#contract/connections'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { quoteValue, setQuotedField } from '#broker/base/quoted-text'
+import { quoteValue, setQuotedField } from '#broker/data/text/quoted-text'
 import { showQuotesIn } from './show-quotes-in.ts'
 
 it('shows the quotes of messages with quotation marks, and leaves records as they are', () => {

@@ -1,4 +1,4 @@
-import { SENTENCE_FIELD, showQuotes } from '#broker/base/quoted-text'
+import { SENTENCE_FIELD, showQuotes } from '#broker/data/text/quoted-text'
 import type { Transport } from '#contract/envelope'
 
 const MAX_DEPTH = 16

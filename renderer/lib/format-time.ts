@@ -1,5 +1,5 @@
 import { DAY_MS, MINUTE_MS } from '#broker/base/units'
-import { type DisplayZone, openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
+import { type DisplayZone, openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
 
 /** `local`, `utc`, or a name such as `Asia/Kolkata`. */
 export type TimeZone = string

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { MAX_JSON_DEPTH } from '#broker/serde/json-text/json-node'
+import { MAX_JSON_DEPTH } from '#broker/data/json/json-node'
 import { formatJson, parseJson, tokenizeJson } from './json-lossless.ts'
 
 const roundTrip = (text: string) => {

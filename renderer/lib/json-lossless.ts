@@ -2,8 +2,8 @@
  * Parses and formats JSON without changing values: `12345678901234567890` and `1.0` keep their source text. Key order
  * and duplicate keys are preserved. Numbers are never parsed with JSON.parse.
  */
-import { type JsonNode, parseJsonNode, positionAt } from '#broker/serde/json-text/json-node'
-import { PayloadError } from '#broker/serde/payload-error'
+import { type JsonNode, parseJsonNode, positionAt } from '#broker/data/json/json-node'
+import { PayloadError } from '#broker/data/payload-error'
 
 export type { JsonNode }
 

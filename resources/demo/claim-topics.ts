@@ -5,8 +5,8 @@ import { type ClusterServices, type KafkaClient, systemRuntime } from '#broker'
 
 import { MIB, MINUTE_MS } from '#broker/base/units'
 import { throwFirstError } from '#broker/client/failures'
-import type { HttpEndpoint } from '#broker/http/http-client'
-import { RegistryClient } from '#broker/registry-client/registry-client'
+import { RegistryClient } from '#broker/client/registry/registry-client'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
 import { DEMO_RETENTION_MINUTES } from '#contract/logic/demo-shop'
 import { readDemoFile, updateDemoFile } from './demo-store.ts'
 

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { type KafkaClient, systemRuntime } from '#broker'
 import { MINUTE_MS } from '#broker/base/units'
-import { RegistryClient } from '#broker/registry-client/registry-client'
+import { RegistryClient } from '#broker/client/registry/registry-client'
 import { DEMO_GROUPS, isDemoClient } from '#contract/logic/demo-shop'
 import { ADMIN_CLIENT_ID, type ClusterAddress, openClient } from './applications.ts'
 import { liftLimits, readClaims, type ServiceContext } from './claim-topics.ts'

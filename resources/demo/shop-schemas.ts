@@ -1,11 +1,11 @@
 /** The Avro and Protobuf schemas of the demo shop. Some producers still use the first version of the payment schema. */
 
 import { systemRuntime } from '#broker'
-import type { HttpEndpoint } from '#broker/http/http-client'
-import { RegistryClient } from '#broker/registry-client/registry-client'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import type { SchemaText } from '#broker/serde/schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { RegistryClient } from '#broker/client/registry/registry-client'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import type { SchemaText } from '#broker/data/serde/schema-codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
 
 const PAYMENT = {
   type: 'record',

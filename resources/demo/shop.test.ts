@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { Shop } from './shop.ts'
 import { SHOP_SCHEMAS } from './shop-schemas.ts'
 

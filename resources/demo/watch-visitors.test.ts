@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { KafkaClient } from '#broker'
-import type { Application } from '#broker/applications/model/application'
 import { ManualClock } from '#broker/base/clock'
+import type { Application } from '#broker/model/applications/application'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { readDemoFile, updateDemoFile } from './demo-store.ts'
 import { watchVisitors } from './watch-visitors.ts'

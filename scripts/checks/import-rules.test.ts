@@ -9,7 +9,7 @@ const root = path.resolve(import.meta.dirname, '../..')
 const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
   'base-imports-no-folder': ['broker/base/seed.ts', `import type { Reader } from '../wire/reader.ts'`],
   'base-uses-no-node-module': ['broker/base/seed.ts', `import fs from 'node:fs'`],
-  'contract-imports-only-zod': ['contract/seed.ts', `import type { Clock } from '#broker/wire/record'`],
+  'contract-imports-only-zod': ['contract/seed.ts', `import type { Clock } from '#broker/protocol/record'`],
   'renderer-imports-only-contract': ['renderer/app/seed.ts', `import { KafkaClient } from '#broker'`],
   'renderer-uses-no-node-module': ['renderer/lib/seed.ts', `import path from 'node:path'`],
   'broker-runs-without-app': ['broker/node/seed.ts', `import { AppError } from '#contract/errors'`],
@@ -118,7 +118,7 @@ describe('import rules', () => {
       `// import x from './comment.ts'`,
     ].join('\n')
     expect(parseImports('broker/wire/x.ts', text).map((edge) => edge.to)).toEqual(
-      ['a.ts', 'b.ts', 'c.css', 'd.ts', 'e.ts'].map((name) => `broker/wire/${name}`),
+      ['a.ts', 'b.ts', 'c.css', 'd.ts', 'e.ts'].map((name) => `broker/protocol/${name}`),
     )
   })
 

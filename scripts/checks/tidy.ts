@@ -74,7 +74,7 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
     pattern: /\b(fs|promises)\.rename(Sync)?\b|\brename(Sync)?\b[\w\s,]{0,200}\} from 'node:fs/,
     allowedPaths: /^broker\/files\/held-files[.]ts$|^(scripts|e2e|bench)\/|[.]test[.]ts$|\/testing\//,
-    suggestion: 'use broker/files/held-files.ts, which waits for a virus scanner on Windows',
+    suggestion: 'use broker/system/files/held-files.ts, which waits for a virus scanner on Windows',
   },
   {
     pattern: /\bawait fetch\(/,
@@ -218,7 +218,7 @@ function checkHandlers({ files, exists, read }: RepositoryTree): string[] {
     .map(({ name }) => /^broker\/handlers\/(\d\d)-([a-z-]+)[.]ts$/.exec(name))
     .filter((match) => match !== null)
     .flatMap(([, apiKey, apiName]) => [
-      ...(exists(`broker/wire/schema/${apiKey}-${apiName}.ts`)
+      ...(exists(`broker/protocol/schema/${apiKey}-${apiName}.ts`)
         ? []
         : [`handlers/${apiKey}-${apiName}.ts: no schema of that name`]),
       ...(new RegExp(`\\|\\s*${Number(apiKey)}\\s*\\|`).test(reference)

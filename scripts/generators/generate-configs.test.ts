@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { brokerConfigs } from '../../broker/config/broker-configs.ts'
-import { clientMetricsConfigs } from '../../broker/config/client-metrics-configs.ts'
-import { groupConfigs } from '../../broker/config/group-configs.ts'
-import { topicConfigs } from '../../broker/config/topic-configs.ts'
+import { brokerConfigs } from '../../broker/server/config/broker-configs.ts'
+import { clientMetricsConfigs } from '../../broker/server/config/client-metrics-configs.ts'
+import { groupConfigs } from '../../broker/server/config/group-configs.ts'
+import { topicConfigs } from '../../broker/server/config/topic-configs.ts'
 import { generateConfigReference } from './generate-configs.ts'
 
 describe('the config reference', () => {

@@ -1,12 +1,12 @@
-import { brokerConfigs } from '../../broker/config/broker-configs.ts'
-import { clientMetricsConfigs } from '../../broker/config/client-metrics-configs.ts'
-import type { ConfigCatalogue, ConfigDefinition } from '../../broker/config/definition.ts'
-import { groupConfigs } from '../../broker/config/group-configs.ts'
-import { topicConfigs } from '../../broker/config/topic-configs.ts'
-import { START_ONLY_NOTE } from '../../broker/config/without-effect.ts'
+import { brokerConfigs } from '../../broker/server/config/broker-configs.ts'
+import { clientMetricsConfigs } from '../../broker/server/config/client-metrics-configs.ts'
+import type { ConfigCatalogue, ConfigDefinition } from '../../broker/server/config/definition.ts'
+import { groupConfigs } from '../../broker/server/config/group-configs.ts'
+import { topicConfigs } from '../../broker/server/config/topic-configs.ts'
+import { START_ONLY_NOTE } from '../../broker/server/config/without-effect.ts'
 import type { GeneratorOutput } from './generate-files.ts'
 
-/** Generates docs/reference/configs.md from the definitions in broker/config. */
+/** Generates docs/reference/configs.md from the definitions in broker/server/config. */
 
 /** The entry point that `scripts/generate.ts` calls. */
 export function generateConfigs(): GeneratorOutput {
@@ -16,7 +16,7 @@ export function generateConfigs(): GeneratorOutput {
 /** Returns the text of `docs/reference/configs.md`. It names every config, and describes only those that differ from Kafka's. */
 export function generateConfigReference(): string {
   return `${[
-    '<!-- Generated from broker/config by scripts/generators/generate-configs.ts; do not edit. -->\n# Configs',
+    '<!-- Generated from broker/server/config by scripts/generators/generate-configs.ts; do not edit. -->\n# Configs',
     'The built-in cluster accepts every config of Apache Kafka 4.4, with the same type, default and range unless this page says otherwise. ' +
       '[Kafka’s documentation](https://kafka.apache.org/documentation/#configuration) describes them. ' +
       'The app also shows the description of each config, and DescribeConfigs returns it.',

@@ -1,4 +1,4 @@
-import type { VersionRange } from '../../broker/wire/schema/schema-dsl.ts'
+import type { VersionRange } from '../../broker/protocol/schema/schema-dsl.ts'
 import {
   type FieldModel,
   intersect,

@@ -6,7 +6,7 @@ import {
   parseVersionRange,
   type ScalarKind,
   type VersionRange,
-} from '../../broker/wire/schema/schema-dsl.ts'
+} from '../../broker/protocol/schema/schema-dsl.ts'
 
 /**
  * The resolved schema of a message. Every struct has a name, and every default value is stored as TypeScript source

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Difference } from '../../broker/handlers/differences.ts'
-import type { HandlerTable } from '../../broker/handlers/handler.ts'
-import { errors } from '../../broker/wire/schema/errors.ts'
-import type { ApiSchema } from '../../broker/wire/schema/schema-dsl.ts'
+import { errors } from '../../broker/protocol/schema/errors.ts'
+import type { ApiSchema } from '../../broker/protocol/schema/schema-dsl.ts'
+import type { Difference } from '../../broker/server/handlers/differences.ts'
+import type { HandlerTable } from '../../broker/server/handlers/handler.ts'
 import type { GeneratorOutput } from './generate-files.ts'
 import { loadApiSchemas } from './generate-protocol.ts'
 
@@ -13,7 +13,8 @@ import { loadApiSchemas } from './generate-protocol.ts'
  * dynamically.
  */
 export async function generateProtocolReference(root: string): Promise<GeneratorOutput> {
-  const importFromHandlers = (file: string) => import(pathToFileURL(join(root, 'broker/handlers', file)).href)
+  const importFromHandlers = (file: string) =>
+    import(pathToFileURL(join(root, 'broker/server/handlers', file)).href)
   const { brokerHandlerTable, controllerHandlerTable } = (await importFromHandlers('table.ts')) as {
     brokerHandlerTable: HandlerTable<never>
     controllerHandlerTable: HandlerTable<never>
@@ -45,7 +46,7 @@ export function renderProtocolPage(protocol: ProtocolInfo): string {
   )
   const apiNamesByKey = new Map(schemas.map(({ key, name }) => [key, name]))
   return [
-    '<!-- Generated from broker/wire/schema and broker/handlers by scripts/generators/generate-protocol-reference.ts; do not edit. -->',
+    '<!-- Generated from broker/protocol/schema and broker/server/handlers by scripts/generators/generate-protocol-reference.ts; do not edit. -->',
     '# Protocol',
     '',
     'The brokers and controllers of the built-in cluster support the following APIs, and list them in their ApiVersions responses.',

@@ -1,4 +1,4 @@
-import type { VersionRange } from '../../broker/wire/schema/schema-dsl.ts'
+import type { VersionRange } from '../../broker/protocol/schema/schema-dsl.ts'
 import { type FieldModel, renderVersionCondition, type TypeModel } from './generate-protocol-model.ts'
 
 /** Helpers that render fragments of TypeScript source for the generated protocol codecs. */

@@ -10,7 +10,7 @@ import {
   parseVersionRange,
   string,
   struct,
-} from '../../broker/wire/schema/schema-dsl.ts'
+} from '../../broker/protocol/schema/schema-dsl.ts'
 import { findStaleFiles, writeFiles } from './generate-files.ts'
 import { generateProtocol } from './generate-protocol.ts'
 import { renderCodecs } from './generate-protocol-codec.ts'

@@ -2,19 +2,19 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { assert } from '../../broker/base/assert.ts'
-import type { ApiSchema, MessageSchema } from '../../broker/wire/schema/schema-dsl.ts'
+import type { ApiSchema, MessageSchema } from '../../broker/protocol/schema/schema-dsl.ts'
 import type { GeneratedFile, GeneratorOutput } from './generate-files.ts'
 import { renderCodecs } from './generate-protocol-codec.ts'
 import { buildMessageModel, type MessageModel } from './generate-protocol-model.ts'
 import { renderInterfaces } from './generate-protocol-types.ts'
 
 /**
- * Generates `broker/wire/generated` (interfaces, codecs and the table of APIs) and the error reference from
- * `broker/wire/schema`. `npm run generate` writes the files; `npm run check` verifies that they are up to date.
+ * Generates `broker/protocol/generated` (interfaces, codecs and the table of APIs) and the error reference from
+ * `broker/protocol/schema`. `npm run generate` writes the files; `npm run check` verifies that they are up to date.
  */
 
-const SCHEMA_FOLDER = 'broker/wire/schema'
-const GENERATED_FOLDER = 'broker/wire/generated'
+const SCHEMA_FOLDER = 'broker/protocol/schema'
+const GENERATED_FOLDER = 'broker/protocol/generated'
 
 interface LoadedSchema<Schema> {
   /** Path of the schema file in the repository. */

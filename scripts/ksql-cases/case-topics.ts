@@ -1,11 +1,12 @@
 /** Finds the topics and schemas that exist before a case's first statement. */
+
+import type { JsonNode } from '../../broker/data/json/json-node.ts'
+import type { SchemaText } from '../../broker/data/serde/schema-codec.ts'
 import { formatSpecOf, KsqlEngine, MemoryCluster } from '../../broker/ecosystem/ksql/engine/index.ts'
 import { createSchema, FORMATS } from '../../broker/ecosystem/ksql/formats/formats.ts'
 import type { Statement } from '../../broker/ecosystem/ksql/language/ast.ts'
 import { parseStatement } from '../../broker/ecosystem/ksql/language/parse-statement.ts'
 import { KsqlError } from '../../broker/ecosystem/ksql/types/ksql-error.ts'
-import type { JsonNode } from '../../broker/serde/json-text/json-node.ts'
-import type { SchemaText } from '../../broker/serde/schema-codec.ts'
 import { type CaseRun, fieldOf, itemsOf, numberOf, textOf } from './read-cases.ts'
 
 /** A topic, and the schemas to register for it. */

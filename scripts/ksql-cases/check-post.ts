@@ -1,5 +1,6 @@
 /** Checks the `post` conditions of a run: its sources and topics. */
 import { isDeepStrictEqual } from 'node:util'
+import type { JsonNode } from '../../broker/data/json/json-node.ts'
 import {
   type DataSource,
   type KsqlEngine,
@@ -8,7 +9,6 @@ import {
 import { resolveType } from '../../broker/ecosystem/ksql/expressions/resolve-type.ts'
 import { parseColumns } from '../../broker/ecosystem/ksql/language/parse-statement.ts'
 import { formatType } from '../../broker/ecosystem/ksql/types/sql-type.ts'
-import type { JsonNode } from '../../broker/serde/json-text/json-node.ts'
 import { type CaseRun, fieldOf, itemsOf, numberOf, textOf } from './read-cases.ts'
 
 /** What is checked, the expected value or undefined if the case does not say, and the actual value. */

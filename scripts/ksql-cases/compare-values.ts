@@ -1,5 +1,5 @@
 /** Compares what a case expects with what was written. */
-import type { JsonNode } from '../../broker/serde/json-text/json-node.ts'
+import type { JsonNode } from '../../broker/data/json/json-node.ts'
 import { toJsonText } from './read-cases.ts'
 
 /** A decoded value. A `number` is a double; `digits` is an integer or a decimal, whose scale counts. */

@@ -1,7 +1,7 @@
 /** Reads a folder of test cases in the format of ksqlDB's functional tests. Numbers keep their digits. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../broker/serde/json-text/json-node.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../broker/data/json/json-node.ts'
 
 /** A record of `inputs` or `outputs`. */
 export interface CaseRecord {

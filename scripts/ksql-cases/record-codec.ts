@@ -1,6 +1,14 @@
 /** Encodes and decodes the records of a case. It uses a source's format and the topic's schema, but not the source's columns. */
 import { assert } from '../../broker/base/assert.ts'
 import { int64FromJson, readInt64, writeInt64 } from '../../broker/base/int64.ts'
+import { type JsonNode, parseJsonNode } from '../../broker/data/json/json-node.ts'
+import { parseAvroSchema } from '../../broker/data/serde/avro/avro-codec.ts'
+import type { AvroType } from '../../broker/data/serde/avro/avro-type.ts'
+import { createAvroReader } from '../../broker/data/serde/model/avro-reader.ts'
+import { createProtobufReader } from '../../broker/data/serde/model/protobuf-reader.ts'
+import { isArray, isMap, type Schema, Struct, type Value } from '../../broker/data/serde/model/schema.ts'
+import { openSchemaCodec } from '../../broker/data/serde/open-schema-codec.ts'
+import { Decimal } from '../../broker/data/serde/values/decimal.ts'
 import {
   type DataSource,
   formatSpecOf,
@@ -15,15 +23,7 @@ import {
 } from '../../broker/ecosystem/ksql/formats/formats.ts'
 import { findMessage } from '../../broker/ecosystem/ksql/formats/protobuf.ts'
 import type { SqlType, SqlValue } from '../../broker/ecosystem/ksql/types/sql-type.ts'
-import { parseAvroSchema } from '../../broker/serde/avro/avro-codec.ts'
-import type { AvroType } from '../../broker/serde/avro/avro-type.ts'
-import { type JsonNode, parseJsonNode } from '../../broker/serde/json-text/json-node.ts'
-import { createAvroReader } from '../../broker/serde/model/avro-reader.ts'
-import { createProtobufReader } from '../../broker/serde/model/protobuf-reader.ts'
-import { isArray, isMap, type Schema, Struct, type Value } from '../../broker/serde/model/schema.ts'
-import { openSchemaCodec } from '../../broker/serde/open-schema-codec.ts'
-import { readSchemaFrame, withSchemaFrame } from '../../broker/serde/schema-frame.ts'
-import { Decimal } from '../../broker/serde/values/decimal.ts'
+import { readSchemaFrame, withSchemaFrame } from '../../broker/protocol/schema-frame.ts'
 import { type Actual, actualOfJson } from './compare-values.ts'
 import { type CaseRecord, textOf, toJsonText } from './read-cases.ts'
 

@@ -4,7 +4,7 @@ import { ClusterTopics } from '../../broker/ecosystem/ksql/server/cluster-topics
 import { openKsql } from '../../broker/ecosystem/ksql/server/open-ksql.ts'
 import { RegistryAccess } from '../../broker/ecosystem/ksql/server/registry-access.ts'
 import { KafkaClient, startCluster, systemRuntime } from '../../broker/index.ts'
-import { createNodeDisk } from '../../broker/node/system/node-disk.ts'
+import { createNodeDisk } from '../../broker/system/runtime/node-disk.ts'
 import type { CaseTopic } from './case-topics.ts'
 
 /** What a case can use. */

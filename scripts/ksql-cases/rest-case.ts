@@ -1,7 +1,8 @@
 /** Runs one case of the folder `rest/` over HTTP, on a cluster. */
+
+import { type JsonNode, parseJsonNode } from '../../broker/data/json/json-node.ts'
 import { isCatalogStatement, KsqlEngine, MemoryCluster } from '../../broker/ecosystem/ksql/engine/index.ts'
 import { parseStatement } from '../../broker/ecosystem/ksql/language/parse-statement.ts'
-import { type JsonNode, parseJsonNode } from '../../broker/serde/json-text/json-node.ts'
 import { createTopics, findTopics } from './case-topics.ts'
 import { findOutputDifference } from './check-outputs.ts'
 import { actualOfJson, matches } from './compare-values.ts'

@@ -35,7 +35,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: wire('windows'),
     guards: [
       ...BUILD,
-      'broker/cluster/',
+      'broker/server/cluster/',
       'electron/launcher/',
       'electron/platform/',
       'contract/logic/shell/powershell',
@@ -112,15 +112,15 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     fullFiles: specs('schema-payloads'),
     guards: [
       'broker/ecosystem/registry/',
-      'broker/registry-client/',
-      'broker/serde/',
+      'broker/client/registry/',
+      'broker/data/serde/',
       ...services('shared/payloads', 'copy/files'),
     ],
   },
   kubernetes: {
     files: app('kubernetes'),
     guards: [
-      'broker/node/tunnels/',
+      'broker/system/tunnels/',
       'electron/cli/connection/kubernetes-flags.ts',
       ...services('connections/kubernetes'),
     ],
@@ -131,7 +131,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   networks: {
     files: wire('bad-input', 'containers', 'kerberos', 'security'),
-    guards: ['broker/net/', 'broker/ports/', 'broker/security/'],
+    guards: ['broker/client/connection/', 'broker/system/ports/', 'broker/security/'],
   },
   access: {
     files: specs('my-access'),
@@ -153,7 +153,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...specs('tiered-storage'),
     ],
     guards: [
-      'broker/log/remote/',
+      'broker/server/log/remote/',
       'electron/services/local-cluster/remote-tier',
       ...connectors('file', 'http', 'storage'),
     ],
@@ -214,7 +214,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   'rest-proxy': {
     files: wire('rest-proxy-fuzzing'),
-    guards: ['broker/ecosystem/rest-proxy/', 'broker/http/'],
+    guards: ['broker/ecosystem/rest-proxy/', 'broker/system/http/'],
   },
   brokers: {
     files: wire(
@@ -254,7 +254,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
     fullFiles: specs('clients'),
     guards: [
-      'broker/applications/',
+      'broker/server/applications/',
       'electron/cli/commands/survive.ts',
       ...services('audit', 'clients'),
       ...features('clients'),
@@ -263,7 +263,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   frameworks: {
     files: wire('frameworks'),
     guards: [
-      'broker/applications/',
+      'broker/server/applications/',
       'e2e/interop/frameworks/',
       'e2e/interop/go/billing/',
       'electron/control/',
@@ -275,7 +275,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   'write-judges': {
     files: wire('write-judges'),
-    guards: ['broker/serde/model/', ...services('producing', 'shared/payloads')],
+    guards: ['broker/data/serde/model/', ...services('producing', 'shared/payloads')],
   },
   'other-servers': {
     files: wire('other-servers'),
@@ -303,7 +303,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   answers: {
     fullFiles: wire('answers'),
     guards: [
-      'broker/base/paths/',
+      'broker/data/paths/',
       'contract/logic/filter/',
       'electron/cli/mcp/record-tools.ts',
       ...services('sql'),

@@ -9,7 +9,7 @@ import { listTestFiles } from './test-tiers.ts'
 const IMPORTS_UI = /^renderer[/]|^e2e[/]wire[/].*(round-trips|repaired-tables)[.]/
 
 /** It measures the memory of its thread. */
-const MEMORY_TEST = 'broker/node/fetch-memory.test.ts'
+const MEMORY_TEST = 'broker/server/node/fetch-memory.test.ts'
 
 /**
  * - Most files share a thread or process, because importing a module has no side effects. Node loads them itself, which

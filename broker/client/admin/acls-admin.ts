@@ -1,9 +1,10 @@
 /** Describes, creates and deletes ACLs. */
+
+import { createAcls as createAclsApi } from '../../protocol/generated/create-acls.ts'
+import { deleteAcls as deleteAclsApi } from '../../protocol/generated/delete-acls.ts'
+import { describeAcls as describeAclsApi } from '../../protocol/generated/describe-acls.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import { type Acl, PATTERN } from '../../security/acl.ts'
-import { createAcls as createAclsApi } from '../../wire/generated/create-acls.ts'
-import { deleteAcls as deleteAclsApi } from '../../wire/generated/delete-acls.ts'
-import { describeAcls as describeAclsApi } from '../../wire/generated/describe-acls.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'

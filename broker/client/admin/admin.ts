@@ -5,10 +5,10 @@
  * per-item results rejects on any error.
  */
 import type { Int64 } from '../../base/int64.ts'
+import { type DescribeClientQuotasResponseEntry } from '../../protocol/generated/describe-client-quotas.ts'
+import type { KafkaError } from '../../protocol/kafka-error.ts'
 import type { Acl } from '../../security/acl.ts'
 import type { ScramName } from '../../security/sasl/scram.ts'
-import { type DescribeClientQuotasResponseEntry } from '../../wire/generated/describe-client-quotas.ts'
-import type { KafkaError } from '../../wire/kafka-error.ts'
 import type {
   BrokerAddress,
   CallOptions,

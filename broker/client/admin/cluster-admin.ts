@@ -1,5 +1,5 @@
-import { describeCluster as describeClusterApi } from '../../wire/generated/describe-cluster.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { describeCluster as describeClusterApi } from '../../protocol/generated/describe-cluster.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import { findKafkaLack } from '../abilities.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

@@ -1,11 +1,11 @@
 /** Reads and changes configs of topics, brokers and groups. */
-import { alterConfigs as alterConfigsApi } from '../../wire/generated/alter-configs.ts'
+import { alterConfigs as alterConfigsApi } from '../../protocol/generated/alter-configs.ts'
 import {
   type DescribeConfigsResponse,
   describeConfigs as describeConfigsApi,
-} from '../../wire/generated/describe-configs.ts'
-import { incrementalAlterConfigs } from '../../wire/generated/incremental-alter-configs.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+} from '../../protocol/generated/describe-configs.ts'
+import { incrementalAlterConfigs } from '../../protocol/generated/incremental-alter-configs.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorFromCode, SilentBrokerError, throwIfError } from '../failures.ts'

@@ -4,9 +4,9 @@
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
-import { systemClock } from '../../node/system/system-clock.ts'
+import { consumerGroupHeartbeat } from '../../protocol/generated/consumer-group-heartbeat.ts'
+import { systemClock } from '../../system/runtime/system-clock.ts'
 import { ClusterFixture } from '../../testing/cluster-fixture.ts'
-import { consumerGroupHeartbeat } from '../../wire/generated/consumer-group-heartbeat.ts'
 import { KafkaClient } from '../kafka-client.ts'
 
 describe('administration of consumer groups', () => {

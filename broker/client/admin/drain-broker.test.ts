@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../base/clock.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { Admin, ClusterPlacement, Reassignment } from './admin.ts'
 import { checkDrain, countReplicas, drainBroker, planMoves } from './drain-broker.ts'
 

@@ -5,7 +5,7 @@
 import { type Clock, delay } from '../../base/clock.ts'
 import { partitionName } from '../../base/partition-key.ts'
 import { SECOND_MS } from '../../base/units.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { Admin, ClusterPlacement, Reassignment } from './admin.ts'
 
 /** Interval between two progress checks. */

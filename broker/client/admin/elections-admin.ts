@@ -1,5 +1,5 @@
 /** Starts elections of preferred leaders. */
-import { electLeaders as electLeadersApi } from '../../wire/generated/elect-leaders.ts'
+import { electLeaders as electLeadersApi } from '../../protocol/generated/elect-leaders.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'

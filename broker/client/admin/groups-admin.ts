@@ -1,19 +1,19 @@
 /** Lists, describes and deletes groups. */
 
-import { decodeConsumerAssignment, decodeSubscribedTopics } from '../../wire/consumer-protocol.ts'
+import { decodeConsumerAssignment, decodeSubscribedTopics } from '../../protocol/consumer-protocol.ts'
 import {
   type ConsumerGroupDescribeResponseAssignment,
   type ConsumerGroupDescribeResponseGroup,
   consumerGroupDescribe,
-} from '../../wire/generated/consumer-group-describe.ts'
-import { deleteGroups as deleteGroupsApi } from '../../wire/generated/delete-groups.ts'
+} from '../../protocol/generated/consumer-group-describe.ts'
+import { deleteGroups as deleteGroupsApi } from '../../protocol/generated/delete-groups.ts'
 import {
   type DescribeGroupsResponseGroup,
   describeGroups as describeGroupsApi,
-} from '../../wire/generated/describe-groups.ts'
-import { leaveGroup } from '../../wire/generated/leave-group.ts'
-import { listGroups as listGroupsApi } from '../../wire/generated/list-groups.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+} from '../../protocol/generated/describe-groups.ts'
+import { leaveGroup } from '../../protocol/generated/leave-group.ts'
+import { listGroups as listGroupsApi } from '../../protocol/generated/list-groups.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { metadata } from '../../protocol/generated/metadata.ts'
 import { FakeBroker } from '../../testing/fake-broker.ts'
-import { metadata } from '../../wire/generated/metadata.ts'
 import { createTestClient, KAFKA_2_1 } from '../testing/client-fixture.ts'
 
 it.each([

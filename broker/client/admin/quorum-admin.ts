@@ -1,8 +1,8 @@
 /** Describes the metadata quorum and unregisters brokers. */
-import { apiVersions } from '../../wire/generated/api-versions.ts'
-import { describeQuorum as describeApi } from '../../wire/generated/describe-quorum.ts'
-import { unregisterBroker as unregisterApi } from '../../wire/generated/unregister-broker.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { apiVersions } from '../../protocol/generated/api-versions.ts'
+import { describeQuorum as describeApi } from '../../protocol/generated/describe-quorum.ts'
+import { unregisterBroker as unregisterApi } from '../../protocol/generated/unregister-broker.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { throwIfError } from '../failures.ts'

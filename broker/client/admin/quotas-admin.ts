@@ -1,6 +1,6 @@
 /** Lists and changes client quotas (KIP-546). */
-import { alterClientQuotas } from '../../wire/generated/alter-client-quotas.ts'
-import { describeClientQuotas } from '../../wire/generated/describe-client-quotas.ts'
+import { alterClientQuotas } from '../../protocol/generated/alter-client-quotas.ts'
+import { describeClientQuotas } from '../../protocol/generated/describe-client-quotas.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { throwIfError } from '../failures.ts'

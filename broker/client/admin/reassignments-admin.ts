@@ -1,6 +1,6 @@
 /** Starts, cancels and lists reassignments of replicas. */
-import { alterPartitionReassignments as alterApi } from '../../wire/generated/alter-partition-reassignments.ts'
-import { listPartitionReassignments as listApi } from '../../wire/generated/list-partition-reassignments.ts'
+import { alterPartitionReassignments as alterApi } from '../../protocol/generated/alter-partition-reassignments.ts'
+import { listPartitionReassignments as listApi } from '../../protocol/generated/list-partition-reassignments.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'

@@ -1,12 +1,12 @@
 import type { Int64 } from '../../base/int64.ts'
 import { partitionKey } from '../../base/partition-key.ts'
-import { listOffsets as listOffsetsApi } from '../../wire/generated/list-offsets.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { listOffsets as listOffsetsApi } from '../../protocol/generated/list-offsets.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   LATEST_TIERED_TIMESTAMP,
   MAX_TIMESTAMP,
-} from '../../wire/special-timestamps.ts'
+} from '../../protocol/special-timestamps.ts'
 import { findKafkaLack } from '../abilities.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

@@ -1,11 +1,12 @@
 /** Lists users with SCRAM credentials, and sets and removes their passwords. */
-import { SCRAM_MECHANISMS, type ScramName, saltPassword, scramNameById } from '../../security/sasl/scram.ts'
+
 import {
   type AlterUserScramCredentialsRequestInput,
   alterUserScramCredentials,
-} from '../../wire/generated/alter-user-scram-credentials.ts'
-import { describeUserScramCredentials } from '../../wire/generated/describe-user-scram-credentials.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+} from '../../protocol/generated/alter-user-scram-credentials.ts'
+import { describeUserScramCredentials } from '../../protocol/generated/describe-user-scram-credentials.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import { SCRAM_MECHANISMS, type ScramName, saltPassword, scramNameById } from '../../security/sasl/scram.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { throwIfError } from '../failures.ts'

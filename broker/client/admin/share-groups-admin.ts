@@ -4,14 +4,14 @@
  */
 
 import { partitionKey } from '../../base/partition-key.ts'
-import { alterShareGroupOffsets as alterShareGroupOffsetsApi } from '../../wire/generated/alter-share-group-offsets.ts'
-import { deleteShareGroupOffsets as deleteShareGroupOffsetsApi } from '../../wire/generated/delete-share-group-offsets.ts'
-import { describeShareGroupOffsets } from '../../wire/generated/describe-share-group-offsets.ts'
+import { alterShareGroupOffsets as alterShareGroupOffsetsApi } from '../../protocol/generated/alter-share-group-offsets.ts'
+import { deleteShareGroupOffsets as deleteShareGroupOffsetsApi } from '../../protocol/generated/delete-share-group-offsets.ts'
+import { describeShareGroupOffsets } from '../../protocol/generated/describe-share-group-offsets.ts'
 import {
   type ShareGroupDescribeResponseDescribedGroup,
   shareGroupDescribe,
-} from '../../wire/generated/share-group-describe.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+} from '../../protocol/generated/share-group-describe.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'

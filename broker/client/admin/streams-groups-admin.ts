@@ -4,9 +4,9 @@ import {
   type StreamsGroupDescribeResponseGroup as DescribedGroup,
   streamsGroupDescribe,
   type StreamsGroupDescribeResponseTaskIds as TaskIds,
-} from '../../wire/generated/streams-group-describe.ts'
-import { streamsGroupHeartbeat } from '../../wire/generated/streams-group-heartbeat.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+} from '../../protocol/generated/streams-group-describe.ts'
+import { streamsGroupHeartbeat } from '../../protocol/generated/streams-group-heartbeat.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { ClusterMetadata } from '../client-types.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { describeConfigs } from '../../protocol/generated/describe-configs.ts'
 import { FakeBroker } from '../../testing/fake-broker.ts'
-import { describeConfigs } from '../../wire/generated/describe-configs.ts'
 import { createTestClient, serveMetadata } from '../testing/client-fixture.ts'
 import type { ThrottleSetting } from './storage-types.ts'
 

@@ -1,6 +1,6 @@
 import { partitionKey } from '../../base/partition-key.ts'
-import { decodeConsumerAssignment, encodeConsumerAssignment } from '../../wire/consumer-protocol.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { decodeConsumerAssignment, encodeConsumerAssignment } from '../../protocol/consumer-protocol.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { type Assignment, type Assignor, type GroupMember, toPartitions } from './assignor.ts'
 import { assignStickily } from './cooperative-sticky.ts'

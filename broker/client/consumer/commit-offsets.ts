@@ -1,6 +1,6 @@
 import { partitionKey } from '../../base/partition-key.ts'
-import { offsetCommit } from '../../wire/generated/offset-commit.ts'
-import type { KafkaError } from '../../wire/kafka-error.ts'
+import { offsetCommit } from '../../protocol/generated/offset-commit.ts'
+import type { KafkaError } from '../../protocol/kafka-error.ts'
 import type { OffsetToCommit, PartitionOutcome } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

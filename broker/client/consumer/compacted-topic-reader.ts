@@ -4,8 +4,8 @@
  */
 import { delay } from '../../base/clock.ts'
 import { describeError } from '../../base/logger.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
-import { LATEST_TIMESTAMP } from '../../wire/special-timestamps.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import { LATEST_TIMESTAMP } from '../../protocol/special-timestamps.ts'
 import type { Admin } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

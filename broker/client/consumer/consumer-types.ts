@@ -1,5 +1,5 @@
-import type { KafkaRecord, RecordView } from '../../wire/record.ts'
-import type { BatchHeader } from '../../wire/record-batch.ts'
+import type { KafkaRecord, RecordView } from '../../protocol/record.ts'
+import type { BatchHeader } from '../../protocol/record-batch.ts'
 import type { Assignor } from '../assignors/assignor.ts'
 import type { AssignorName } from '../assignors/index.ts'
 import type { CallOptions, Isolation, TopicPartition } from '../client-types.ts'

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../base/clock.ts'
+import { fetch } from '../../protocol/generated/fetch.ts'
+import { findCoordinator } from '../../protocol/generated/find-coordinator.ts'
+import { joinGroup } from '../../protocol/generated/join-group.ts'
+import { leaveGroup } from '../../protocol/generated/leave-group.ts'
+import { offsetCommit } from '../../protocol/generated/offset-commit.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import { CLOSE_CONNECTION, FakeBroker, NO_RESPONSE } from '../../testing/fake-broker.ts'
-import { fetch } from '../../wire/generated/fetch.ts'
-import { findCoordinator } from '../../wire/generated/find-coordinator.ts'
-import { joinGroup } from '../../wire/generated/join-group.ts'
-import { leaveGroup } from '../../wire/generated/leave-group.ts'
-import { offsetCommit } from '../../wire/generated/offset-commit.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
 import {
   createTestClient,
   KAFKA_2_1,

@@ -4,9 +4,9 @@
  */
 import { clampInt64 } from '../../base/int64.ts'
 import { partitionKey } from '../../base/partition-key.ts'
-import { offsetFetch } from '../../wire/generated/offset-fetch.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../wire/special-timestamps.ts'
+import { offsetFetch } from '../../protocol/generated/offset-fetch.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../protocol/special-timestamps.ts'
 import type { OffsetResult } from '../admin/admin.ts'
 import { listOffsets } from '../admin/offsets-admin.ts'
 import type { CallScope } from '../call-scope.ts'

@@ -5,7 +5,7 @@
  */
 import { describeError } from '../../base/logger.ts'
 import { partitionKey } from '../../base/partition-key.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { GroupMembership } from '../group/group-membership.ts'

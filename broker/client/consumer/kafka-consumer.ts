@@ -5,7 +5,7 @@
 import { ChangeNotifier } from '../../base/change-notifier.ts'
 import { delay } from '../../base/clock.ts'
 import { describeError } from '../../base/logger.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import { checkChoice } from '../check-arguments.ts'
 import type { ClientCore } from '../client-core.ts'

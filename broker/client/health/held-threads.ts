@@ -7,7 +7,7 @@
  */
 import type { Clock } from '../../base/clock.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/units.ts'
-import type { ClientConnection } from '../../net/client-connection.ts'
+import type { ClientConnection } from '../connection/client-connection.ts'
 import type { BrokerConnection, ConnectionPool } from '../connection-pool.ts'
 import { OccupiedError, UnreachableError } from '../failures.ts'
 import type { BrokerStates, Dependency } from './broker-states.ts'

@@ -5,8 +5,8 @@
 
 import { assert } from '../../base/assert.ts'
 import type { Int64 } from '../../base/int64.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
-import type { RecordInput } from '../../wire/record.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import type { RecordInput } from '../../protocol/record.ts'
 import { type PackedBatch, PackedRecords } from './packed-records.ts'
 import {
   normalizeTimestamp,

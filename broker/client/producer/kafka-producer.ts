@@ -6,8 +6,8 @@
 
 import { assert } from '../../base/assert.ts'
 import { MIB } from '../../base/units.ts'
-import { COMPRESSION_NAMES } from '../../wire/compression/codec.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { COMPRESSION_NAMES } from '../../protocol/compression/codec.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import { checkChoice, checkRecordBytes } from '../check-arguments.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions, TopicMetadata } from '../client-types.ts'

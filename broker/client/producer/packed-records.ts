@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts'
-import { RecordCursor, RecordView, readRecord } from '../../wire/record.ts'
-import { BATCH_HEADER_BYTES } from '../../wire/record-batch.ts'
-import type { EncodedRecords } from '../../wire/record-batch-records.ts'
+import { RecordCursor, RecordView, readRecord } from '../../protocol/record.ts'
+import { BATCH_HEADER_BYTES } from '../../protocol/record-batch.ts'
+import type { EncodedRecords } from '../../protocol/record-batch-records.ts'
 
 /** Uncompressed records with consecutive offsets, and space for a batch header. */
 export interface PackedBatch extends EncodedRecords {

@@ -1,6 +1,6 @@
 import { assertNever } from '../../base/assert.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
-import type { ErrorName } from '../../wire/schema/errors.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import type { ErrorName } from '../../protocol/schema/errors.ts'
 import { UnreachableError } from '../failures.ts'
 import { RefusedRecordError, RejectedRecordsError } from './produce-response.ts'
 import type { ProducerBatch } from './producer-batch.ts'

@@ -1,7 +1,7 @@
 import type { Int64 } from '../../base/int64.ts'
 import { partitionKey } from '../../base/partition-key.ts'
-import type { ProduceResponse, ProduceResponsePartition } from '../../wire/generated/produce.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import type { ProduceResponse, ProduceResponsePartition } from '../../protocol/generated/produce.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import { errorFromCode } from '../failures.ts'
 import type { ProducerBatch } from './producer-batch.ts'
 

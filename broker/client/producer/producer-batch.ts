@@ -1,9 +1,9 @@
 import { assert } from '../../base/assert.ts'
 import { type Int64, toInt64 } from '../../base/int64.ts'
 import { KIB } from '../../base/units.ts'
-import type { CompressionName } from '../../wire/compression/codec.ts'
-import type { RecordInput } from '../../wire/record.ts'
-import { type EncodedRecords, encodeBatch, finishBatch } from '../../wire/record-batch-records.ts'
+import type { CompressionName } from '../../protocol/compression/codec.ts'
+import type { RecordInput } from '../../protocol/record.ts'
+import { type EncodedRecords, encodeBatch, finishBatch } from '../../protocol/record-batch-records.ts'
 import type { SentRecord } from './producer-types.ts'
 
 /** The default of `ProducerOptions.batchBytes`. */

@@ -12,8 +12,8 @@ import {
   varintSize,
   writeRecord,
   writeVarint,
-} from '../../wire/record.ts'
-import { BATCH_HEADER_BYTES } from '../../wire/record-batch.ts'
+} from '../../protocol/record.ts'
+import { BATCH_HEADER_BYTES } from '../../protocol/record-batch.ts'
 import { type PackedBatch, PackedRecords } from './packed-records.ts'
 import { DEFAULT_BATCH_BYTES } from './producer-batch.ts'
 

@@ -2,9 +2,9 @@
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
-import { systemClock } from '../../node/system/system-clock.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import { systemClock } from '../../system/runtime/system-clock.ts'
 import { ClusterFixture } from '../../testing/cluster-fixture.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
 import { ClientCore } from '../client-core.ts'
 import { SHARED_CONNECTION } from '../connection-pool.ts'
 import { UnreachableError } from '../failures.ts'

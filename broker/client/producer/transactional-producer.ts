@@ -5,7 +5,7 @@
  */
 
 import { describeError } from '../../base/logger.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { OffsetToCommit } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

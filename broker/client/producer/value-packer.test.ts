@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { encodeBatch, finishBatch } from '../../protocol/record-batch-records.ts'
 import { listSeeds } from '../../testing/case-counts.ts'
-import { encodeBatch, finishBatch } from '../../wire/record-batch-records.ts'
 import { ValuePacker } from './value-packer.ts'
 
 it.each(listSeeds(20))('gives the bytes of the general encoder, also in reused memory (seed %i)', (seed) => {

@@ -3,8 +3,8 @@
  * because collecting that garbage takes about as long as all the other work of sending.
  */
 import { assert } from '../../base/assert.ts'
-import { varintSize, writeVarint } from '../../wire/record.ts'
-import { BATCH_HEADER_BYTES } from '../../wire/record-batch.ts'
+import { varintSize, writeVarint } from '../../protocol/record.ts'
+import { BATCH_HEADER_BYTES } from '../../protocol/record-batch.ts'
 import { type PackedBatch, PackedRecords } from './packed-records.ts'
 
 /** The attributes, the timestamp delta, the length of the key and the number of headers have one byte each. */

@@ -5,10 +5,10 @@
  */
 
 import { DAY_MS } from '../../base/units.ts'
-import type { ClientAccess } from '../../net/secured-network.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import type { AssignorName } from '../assignors/index.ts'
 import type { KafkaClientOptions } from '../client-types.ts'
+import type { ClientAccess } from '../connection/secured-network.ts'
 import type { ConsumerOptions } from '../consumer/consumer-types.ts'
 import type { ProducerOptions, TransactionalProducerOptions } from '../producer/producer-types.ts'
 import { invalidProperty, PropertyReader } from './property-reader.ts'

@@ -1,4 +1,4 @@
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 
 /** Reads typed values from Java client properties, and remembers which properties nobody has read. */
 export class PropertyReader {

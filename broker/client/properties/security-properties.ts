@@ -1,13 +1,14 @@
 /** Maps `security.protocol`, `sasl.*` and `ssl.*` to the settings of a secured network. */
-import { splitJaas } from '../../base/jaas-text.ts'
+
 import { describeError } from '../../base/logger.ts'
 import type { TlsClientOptions } from '../../base/network.ts'
-import { type OauthSources, readExtensions, readOauthSettings } from '../../base/oauth-settings.ts'
-import { type RequiredOauthField, toTokenSource } from '../../http/to-token-source.ts'
-import type { TokenSource } from '../../http/token-source.ts'
-import type { SaslLogin } from '../../net/sasl-login.ts'
-import type { ClientAccess } from '../../net/secured-network.ts'
+import { splitJaas } from '../../data/text/jaas-text.ts'
+import { type OauthSources, readExtensions, readOauthSettings } from '../../model/oauth-settings.ts'
 import { KeyStoreError, readKeyStore, readTrustStore } from '../../security/key-store.ts'
+import { type RequiredOauthField, toTokenSource } from '../../system/http/to-token-source.ts'
+import type { TokenSource } from '../../system/http/token-source.ts'
+import type { SaslLogin } from '../connection/sasl-login.ts'
+import type { ClientAccess } from '../connection/secured-network.ts'
 import { invalidProperty, type PropertyReader } from './property-reader.ts'
 
 /** Returns the content of a key store or trust store file. */

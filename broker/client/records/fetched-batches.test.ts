@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { KafkaError } from '../../wire/kafka-error.ts'
-import { writeCrc } from '../../wire/record-batch.ts'
-import { type BatchInput, encodeBatch } from '../../wire/record-batch-records.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import { writeCrc } from '../../protocol/record-batch.ts'
+import { type BatchInput, encodeBatch } from '../../protocol/record-batch-records.ts'
 import type { FetchedPartition, Isolation } from '../client-types.ts'
 import { FetchedBatches } from './fetched-batches.ts'
 

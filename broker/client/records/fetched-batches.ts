@@ -4,13 +4,13 @@
  * skipped. Messages in the formats v0 and v1 are read as batches too.
  */
 import { KIB } from '../../base/units.ts'
-import { AbortedTransactionFilter } from '../../wire/aborted-transactions.ts'
-import { decompressInPool } from '../../wire/compression/decompress-in-pool.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
-import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '../../wire/legacy-messages.ts'
-import type { RecordView } from '../../wire/record.ts'
-import { BATCH_HEADER_BYTES, type BatchHeader, isCrcValid } from '../../wire/record-batch.ts'
-import { BatchRecordReader } from '../../wire/record-batch-records.ts'
+import { AbortedTransactionFilter } from '../../protocol/aborted-transactions.ts'
+import { decompressInPool } from '../../protocol/compression/decompress-in-pool.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '../../protocol/legacy-messages.ts'
+import type { RecordView } from '../../protocol/record.ts'
+import { BATCH_HEADER_BYTES, type BatchHeader, isCrcValid } from '../../protocol/record-batch.ts'
+import { BatchRecordReader } from '../../protocol/record-batch-records.ts'
 import type { FetchedPartition, Isolation } from '../client-types.ts'
 
 /**

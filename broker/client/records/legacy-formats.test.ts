@@ -1,10 +1,10 @@
 import zlib from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { type CompressionName, compress, compressionIdByName } from '../../protocol/compression/codec.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import { encodeBatch } from '../../protocol/record-batch-records.ts'
 import { pickSeed } from '../../testing/case-counts.ts'
-import { type CompressionName, compress, compressionIdByName } from '../../wire/compression/codec.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
-import { encodeBatch } from '../../wire/record-batch-records.ts'
 import { FetchedBatches } from './fetched-batches.ts'
 
 const LOG_APPEND_TIME = 0x08

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { type BatchHeader, readBatchHeader } from '../../wire/record-batch.ts'
-import { encodeBatch } from '../../wire/record-batch-records.ts'
+import { type BatchHeader, readBatchHeader } from '../../protocol/record-batch.ts'
+import { encodeBatch } from '../../protocol/record-batch-records.ts'
 import { LogMarks } from './log-marks.ts'
 
 function toBatch(baseOffset: number, { count = 4, text = 'a', startMs = 0 } = {}): BatchHeader {

@@ -5,10 +5,10 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ManualClock } from '../../base/clock.ts'
 import { SeededRandom } from '../../base/random.ts'
+import { findCoordinator } from '../../protocol/generated/find-coordinator.ts'
+import { metadata } from '../../protocol/generated/metadata.ts'
+import { errorCode } from '../../protocol/kafka-error.ts'
 import { type ApiVersionRanges, type FakeBroker, FakeNetwork } from '../../testing/fake-broker.ts'
-import { findCoordinator } from '../../wire/generated/find-coordinator.ts'
-import { metadata } from '../../wire/generated/metadata.ts'
-import { errorCode } from '../../wire/kafka-error.ts'
 import type { KafkaClientOptions } from '../client-types.ts'
 import { KafkaClient } from '../kafka-client.ts'
 

@@ -3,11 +3,11 @@
 import { describeError } from '../../base/logger.ts'
 import { NetworkError } from '../../base/network.ts'
 import { fieldsOf } from '../../base/objects.ts'
-import { quoteForeign } from '../../base/quoted-text.ts'
-import { ServiceError } from '../../http/service-error.ts'
-import { ConnectError } from '../../serde/model/data-error.ts'
-import { PayloadError } from '../../serde/payload-error.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { PayloadError } from '../../data/payload-error.ts'
+import { ConnectError } from '../../data/serde/model/data-error.ts'
+import { quoteForeign } from '../../data/text/quoted-text.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import { ServiceError } from '../../system/http/service-error.ts'
 
 /** The cause can end by itself, like a server that is down. The task starts again at its committed offsets. */
 export class RetriableError extends ConnectError {

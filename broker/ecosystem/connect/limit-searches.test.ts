@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { JavaRegex } from '../../serde/values/java-regex.ts'
+import { JavaRegex } from '../../data/serde/values/java-regex.ts'
 import { MirrorNames } from './connectors/mirror/mirror-names.ts'
 
 it('stops the pattern of a mirror that backtracks without end', () => {

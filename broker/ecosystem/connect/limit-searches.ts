@@ -1,6 +1,6 @@
-import { DataError } from '../../serde/model/data-error.ts'
-import type { SearchLimiter } from '../../serde/values/java-regex.ts'
-import { limitCalls } from '../time-limit.ts'
+import { DataError } from '../../data/serde/model/data-error.ts'
+import type { SearchLimiter } from '../../data/serde/values/java-regex.ts'
+import { limitCalls } from '../../system/threads/time-limit.ts'
 
 const SEARCH_LIMIT_MS = 1_000
 

@@ -5,8 +5,8 @@ import type { Network } from '../../base/network.ts'
 import type { Random } from '../../base/random.ts'
 import type { BatchRecord, KafkaClient, MappedProperties } from '../../client/index.ts'
 import type { PackedRecords } from '../../client/producer/packed-records.ts'
-import type { HttpEndpoint } from '../../http/http-client.ts'
-import type { Data } from '../../serde/model/schema.ts'
+import type { Data } from '../../data/serde/model/schema.ts'
+import type { HttpEndpoint } from '../../system/http/http-client.ts'
 import type { Config, SettingDefinition, Settings } from './settings.ts'
 
 /** A header of a record. */

@@ -1,16 +1,16 @@
 /** The routes under `/associations`, as Confluent's clients call them. */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import type { HttpRequest } from '../../http/http-request.ts'
-import type { HttpRoute } from '../../http/http-routes.ts'
-import { normalizeSubject } from '../../registry-client/subject-name.ts'
-import { formatGuid } from '../../serde/schema-frame.ts'
+import { SchemaInput } from '../../client/registry/registry-types.ts'
+import { normalizeSubject } from '../../client/registry/subject-name.ts'
+import { formatGuid } from '../../protocol/schema-frame.ts'
+import type { HttpRequest } from '../../system/http/http-request.ts'
+import type { HttpRoute } from '../../system/http/http-routes.ts'
 import type { Registry } from './registry.ts'
 import { Association, readBody } from './registry-entries.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'
 import { isQueryFlagSet, paginate, reply } from './registry-reply.ts'
 import type { RegistryState } from './registry-state.ts'
-import { SchemaInput } from './registry-types.ts'
 import type { SchemaLog } from './schema-log.ts'
 
 type Entry = z.infer<typeof Association>

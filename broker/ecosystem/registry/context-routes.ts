@@ -1,7 +1,8 @@
 /** The routes under `/contexts`. */
-import type { HttpRequest } from '../../http/http-request.ts'
-import type { HttpRoute } from '../../http/http-routes.ts'
-import { DEFAULT_CONTEXT, qualifySubject } from '../../registry-client/subject-name.ts'
+
+import { DEFAULT_CONTEXT, qualifySubject } from '../../client/registry/subject-name.ts'
+import type { HttpRequest } from '../../system/http/http-request.ts'
+import type { HttpRoute } from '../../system/http/http-routes.ts'
 import type { Registry } from './registry.ts'
 import { paginate, reply } from './registry-reply.ts'
 

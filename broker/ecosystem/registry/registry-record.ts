@@ -4,8 +4,13 @@
  */
 import { z } from 'zod'
 import { tryParseJson } from '../../base/objects.ts'
+import {
+  MODES,
+  RegistryConfig,
+  type RegistryMode,
+  StoredSchema,
+} from '../../client/registry/registry-types.ts'
 import { RegistryEntry } from './registry-entries.ts'
-import { MODES, RegistryConfig, type RegistryMode, StoredSchema } from './registry-types.ts'
 
 const SubjectKey = z.object({ subject: z.string().nullish() })
 

@@ -1,8 +1,9 @@
 /** Helpers that read the query parameters of registry requests and create responses. */
-import { type HttpReply, jsonReply } from '../../http/http-reply.ts'
-import type { HttpRequest } from '../../http/http-request.ts'
-import type { StoredSchema } from './registry-types.ts'
-import { schemaGuid } from './schema-guid.ts'
+
+import type { StoredSchema } from '../../client/registry/registry-types.ts'
+import { schemaGuid } from '../../client/registry/schema-guid.ts'
+import { type HttpReply, jsonReply } from '../../system/http/http-reply.ts'
+import type { HttpRequest } from '../../system/http/http-request.ts'
 
 const CONTENT_TYPE_HEADER = { 'content-type': 'application/vnd.schemaregistry.v1+json' }
 

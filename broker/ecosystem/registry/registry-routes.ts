@@ -1,14 +1,14 @@
 /** The REST API of Confluent's registry. */
 
 import { z } from 'zod'
-import type { HttpRequest } from '../../http/http-request.ts'
-import type { HttpRoute } from '../../http/http-routes.ts'
-import { normalizeSubject, parseSubject, qualifyReferences } from '../../registry-client/subject-name.ts'
+import { SCHEMA_TYPES, SchemaInput, type StoredSchema } from '../../client/registry/registry-types.ts'
+import { normalizeSubject, parseSubject, qualifyReferences } from '../../client/registry/subject-name.ts'
+import type { HttpRequest } from '../../system/http/http-request.ts'
+import type { HttpRoute } from '../../system/http/http-routes.ts'
 import { contextRoutes } from './context-routes.ts'
 import { formatProblem, type Registry } from './registry.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'
 import { isQueryFlagSet, paginate, reply, textReply, toSchemaJson } from './registry-reply.ts'
-import { SCHEMA_TYPES, SchemaInput, type StoredSchema } from './registry-types.ts'
 import { hasRuleOfType, metadataAndRulesAfterTagging } from './schema-metadata.ts'
 import { configRoutes, modeRoutes } from './settings-routes.ts'
 import { changeTags, findTags, TagRequest } from './tags/schema-tags.ts'

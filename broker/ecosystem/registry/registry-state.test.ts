@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { StoredSchema } from '../../client/registry/registry-types.ts'
 import { decodeChange, encodeChange, type RegistryChange } from './registry-record.ts'
 import { RegistryState } from './registry-state.ts'
-import { StoredSchema } from './registry-types.ts'
 
 /** Writes the changes as `SchemaLog` does, compacts the topic, and returns the state after a restart. */
 function restartAfterCompaction(changes: readonly RegistryChange[]) {

@@ -1,15 +1,15 @@
 /** The in-memory state of the registry, replayed from the `_schemas` topic. */
 
-import type { CompatibilityLevel } from '../../base/compatibility-levels.ts'
+import type { RegistryConfig, RegistryMode, StoredSchema } from '../../client/registry/registry-types.ts'
 import {
   DEFAULT_CONTEXT,
   isRetiredSubject,
   normalizeSubject,
   parseSubject,
-} from '../../registry-client/subject-name.ts'
+} from '../../client/registry/subject-name.ts'
+import type { CompatibilityLevel } from '../../model/compatibility-levels.ts'
 import { type RegistryEntry } from './registry-entries.ts'
 import type { RegistryChange } from './registry-record.ts'
-import type { RegistryConfig, RegistryMode, StoredSchema } from './registry-types.ts'
 
 const DEFAULT_COMPATIBILITY_LEVEL: CompatibilityLevel = 'BACKWARD'
 /** The settings of this context apply where no others are set. */

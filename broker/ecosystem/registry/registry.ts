@@ -1,20 +1,25 @@
 /** Registers, looks up and deletes subjects and schemas. The behaviour follows Confluent's registry. */
 
 import {
+  type RegistryConfig,
+  SCHEMA_TYPES,
+  type SchemaInput,
+  type StoredSchema,
+} from '../../client/registry/registry-types.ts'
+import { schemaGuid } from '../../client/registry/schema-guid.ts'
+import {
   isRetiredSubject,
   normalizeSubject,
   parseSubject,
   qualifyReferences,
   qualifySubject,
-} from '../../registry-client/subject-name.ts'
+} from '../../client/registry/subject-name.ts'
 import { type CompareSchemas, checkCompatibility, type VersionProblem } from './check-compatibility.ts'
 import type { ParsedSchema } from './formats/schema-format.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'
 import type { RegistryChange } from './registry-record.ts'
 import type { RegistryState } from './registry-state.ts'
-import { type RegistryConfig, SCHEMA_TYPES, type SchemaInput, type StoredSchema } from './registry-types.ts'
 import { followRetiredReference } from './retired-references.ts'
-import { schemaGuid } from './schema-guid.ts'
 import { attachmentsKey, SchemaIdentity, type SchemaQuery } from './schema-identity.ts'
 import type { SchemaLog } from './schema-log.ts'
 import { hasProperties, withConfiguredMetadataAndRules, withRulesOf } from './schema-metadata.ts'

@@ -1,11 +1,11 @@
+import type { Reference } from '../../client/registry/registry-types.ts'
 import {
   formerSubjectOf,
   parseSubject,
   qualifySubject,
   RETIRED_SUBJECT,
-} from '../../registry-client/subject-name.ts'
+} from '../../client/registry/subject-name.ts'
 import type { RegistryState } from './registry-state.ts'
-import type { Reference } from './registry-types.ts'
 
 /**
  * A serializer remembers the versions of its imports, also over the reset of a test cluster. If a reset has removed the

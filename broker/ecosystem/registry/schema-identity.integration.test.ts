@@ -1,9 +1,9 @@
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { fieldsOf } from '../../base/objects.ts'
+import { StoredSchema } from '../../client/registry/registry-types.ts'
 import { KafkaClient, systemRuntime } from '../../index.ts'
 import { startTestCluster } from '../../testing/start-test-cluster.ts'
 import { encodeChange } from './registry-record.ts'
-import { StoredSchema } from './registry-types.ts'
 import { callRegistry } from './testing/call-registry.ts'
 
 const cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })

@@ -1,9 +1,10 @@
 /** Decides when two schemas are the same, and so share an id. */
-import { parseSubject } from '../../registry-client/subject-name.ts'
+
+import { type SchemaInput, type StoredSchema } from '../../client/registry/registry-types.ts'
+import { parseSubject } from '../../client/registry/subject-name.ts'
 import type { ParsedSchema } from './formats/schema-format.ts'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryState } from './registry-state.ts'
-import { type SchemaInput, type StoredSchema } from './registry-types.ts'
 import { metadataAndRulesKey } from './schema-metadata.ts'
 import type { SchemaParser } from './schema-parser.ts'
 

@@ -5,9 +5,9 @@
 
 import { z } from 'zod'
 import { isObject } from '../../base/objects.ts'
-import { toComparable } from '../../registry-client/open-fields.ts'
+import { toComparable } from '../../client/registry/open-fields.ts'
+import type { RegistryConfig, SchemaInput } from '../../client/registry/registry-types.ts'
 import { RegistryError } from './registry-error.ts'
-import type { RegistryConfig, SchemaInput } from './registry-types.ts'
 import type { TagRequest } from './tags/schema-tags.ts'
 
 type Section = Readonly<Record<string, unknown>>

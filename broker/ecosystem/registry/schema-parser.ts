@@ -1,8 +1,9 @@
 /** Parses schemas with their references, and caches the results. */
 
 import { BoundedCache } from '../../base/bounded-cache.ts'
-import { qualifyReferences } from '../../registry-client/subject-name.ts'
-import { InvalidSchemaError, type ReferencedSchema } from '../../serde/schema-source.ts'
+import type { Reference, SchemaInput, StoredSchema } from '../../client/registry/registry-types.ts'
+import { qualifyReferences } from '../../client/registry/subject-name.ts'
+import { InvalidSchemaError, type ReferencedSchema } from '../../data/serde/schema-source.ts'
 import {
   type CompatibilityPolicy,
   describeTypeChange,
@@ -13,7 +14,6 @@ import {
 import { schemaFormats } from './formats/schema-formats.ts'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryState } from './registry-state.ts'
-import type { Reference, SchemaInput, StoredSchema } from './registry-types.ts'
 
 const MAX_CACHED_SCHEMAS = 1_000
 

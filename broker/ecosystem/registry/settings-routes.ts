@@ -1,14 +1,14 @@
 /** The `/config` and `/mode` routes, which read and change global, context and subject settings. */
 import { z } from 'zod'
-import { COMPATIBILITY_LEVELS } from '../../base/compatibility-levels.ts'
-import type { HttpRequest } from '../../http/http-request.ts'
-import type { HttpRoute } from '../../http/http-routes.ts'
-import { normalizeSubject, parseSubject } from '../../registry-client/subject-name.ts'
+import { MODES, RegistryConfig } from '../../client/registry/registry-types.ts'
+import { normalizeSubject, parseSubject } from '../../client/registry/subject-name.ts'
+import { COMPATIBILITY_LEVELS } from '../../model/compatibility-levels.ts'
+import type { HttpRequest } from '../../system/http/http-request.ts'
+import type { HttpRoute } from '../../system/http/http-routes.ts'
 import type { Registry } from './registry.ts'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryChange } from './registry-record.ts'
 import { isQueryFlagSet, reply } from './registry-reply.ts'
-import { MODES, RegistryConfig } from './registry-types.ts'
 
 /**
  * Returns the subject in the URL. Does not resolve aliases, because an alias has its own settings. Returns null

@@ -2,9 +2,9 @@
 import type { Clock } from '../../base/clock.ts'
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
 import { KafkaClient, type KafkaClientOptions, type Producer } from '../../client/index.ts'
-import { HttpError } from '../../http/http-error.ts'
-import type { RegistryClient } from '../../registry-client/registry-client.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import type { RegistryClient } from '../../client/registry/registry-client.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import { HttpError } from '../../system/http/http-error.ts'
 import { SchemaStore } from './schema-store.ts'
 
 const MAX_CALLERS = 256

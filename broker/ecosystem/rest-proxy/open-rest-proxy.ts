@@ -5,10 +5,10 @@
  */
 
 import { MIB, MINUTE_MS } from '../../base/units.ts'
-import { HttpError } from '../../http/http-error.ts'
-import { jsonReply } from '../../http/http-reply.ts'
-import type { HttpRoute } from '../../http/http-routes.ts'
-import { openHttpServer } from '../../http/http-server.ts'
+import { HttpError } from '../../system/http/http-error.ts'
+import { jsonReply } from '../../system/http/http-reply.ts'
+import type { HttpRoute } from '../../system/http/http-routes.ts'
+import { openHttpServer } from '../../system/http/http-server.ts'
 import type { OpenService, ServiceContext } from '../service.ts'
 import { type ApiCall, jsonCall } from './api-call.ts'
 import { Callers, type FindLogins } from './callers.ts'

@@ -1,7 +1,8 @@
 /** The errors of the REST proxy, in both dialects. */
-import { HttpError } from '../../http/http-error.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
-import type { ErrorName } from '../../wire/schema/errors.ts'
+
+import { KafkaError } from '../../protocol/kafka-error.ts'
+import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { HttpError } from '../../system/http/http-error.ts'
 import type { Dialect } from './proxy-options.ts'
 
 /** Confluent's codes. The first three digits are the HTTP status. */

@@ -5,7 +5,7 @@
  */
 import { type Clock, delay } from '../../base/clock.ts'
 import type { Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 import {
   authenticationError,
   type SaslExchange,

@@ -1,5 +1,5 @@
 /** The types that every server-side SASL mechanism implements. */
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { KafkaError } from '../../protocol/kafka-error.ts'
 
 /** The result of a successful authentication. */
 export interface SaslIdentity {

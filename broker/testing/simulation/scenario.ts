@@ -1,6 +1,7 @@
 /** What a seed chooses before its run starts: the cluster, its configs and the kind of topic. */
-import { type KafkaRelease, NEWEST_RELEASE } from '../../base/kafka-releases.ts'
+
 import { PROFILE_CONFIGS } from '../../launch/timer-profiles.ts'
+import { type KafkaRelease, NEWEST_RELEASE } from '../../model/kafka-releases.ts'
 import type { Dice } from './world/dice.ts'
 
 /** The topic that most clients write and read. */

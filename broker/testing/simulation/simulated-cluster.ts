@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts'
 import { KafkaClient } from '../../client/index.ts'
-import type { ClusterImage } from '../../metadata/cluster-image.ts'
+import type { ClusterImage } from '../../server/metadata/cluster-image.ts'
 import { Ledger } from './checks/ledger.ts'
 import { QuorumChecks } from './checks/quorum-checks.ts'
 import { ReplicaChecks } from './checks/replica-checks.ts'

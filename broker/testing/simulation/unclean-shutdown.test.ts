@@ -1,9 +1,9 @@
 /** KIP-966 with real nodes and scripted faults, so that no change of the timing can lead past it. */
 import { expect, it } from 'vitest'
-import { NEWEST_RELEASE } from '../../base/kafka-releases.ts'
-import { CLEAN_SHUTDOWN_FILE } from '../../log/checkpoint.ts'
-import { NO_LEADER } from '../../metadata/topics.ts'
-import { TRANSACTIONS_TOPIC } from '../../transaction/coordinator.ts'
+import { NEWEST_RELEASE } from '../../model/kafka-releases.ts'
+import { CLEAN_SHUTDOWN_FILE } from '../../server/log/checkpoint.ts'
+import { NO_LEADER } from '../../server/metadata/topics.ts'
+import { TRANSACTIONS_TOPIC } from '../../server/transaction/coordinator.ts'
 import { findUnhealthyPart, findUnsettledPartition } from './checks/final-checks.ts'
 import { crash } from './faults/process-faults.ts'
 import { chooseScenario, EVENTS, PARTITIONS } from './scenario.ts'

@@ -1,5 +1,5 @@
 /** Finds ACLs that Kafka stores without an error, but that do not match what their author meant. */
-import { isHostRange } from '#broker/base/host-ranges'
+import { isHostRange } from '#broker/model/host-ranges'
 import { ACL_WILDCARD, type Acl, CLUSTER_RESOURCE_NAME } from '../../acls.ts'
 import { TopicName } from '../../values.ts'
 

@@ -4,7 +4,7 @@
  */
 
 import { comparePrimitives } from '#broker/base/compare'
-import { splitNumber } from '#broker/base/split-number'
+import { splitNumber } from '#broker/data/text/split-number'
 
 /** Matches a whole text that is a JSON number. */
 export const JSON_NUMBER_PATTERN = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/

@@ -8,7 +8,7 @@
  */
 
 import { z } from 'zod'
-import { ANY_CHILD } from '#broker/base/paths/value-view'
+import { ANY_CHILD } from '#broker/data/paths/value-view'
 import {
   createSearchFilter,
   FilterOperator,

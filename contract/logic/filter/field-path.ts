@@ -1,6 +1,6 @@
 /** Compares the values at the path of a filter condition. The back end and the UI use the same rules. */
 
-import { MAX_UNNAMED_STEPS, type PathOptions, ValueView } from '#broker/base/paths/value-view'
+import { MAX_UNNAMED_STEPS, type PathOptions, ValueView } from '#broker/data/paths/value-view'
 import type { FilterOperator, RecordFilter } from '../../record-filter.ts'
 import { isTimeArray } from '../time/time-forms.ts'
 import { JSON_NUMBER_PATTERN } from './compare-values.ts'

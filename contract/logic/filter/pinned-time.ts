@@ -2,7 +2,7 @@
  * A time with a date is stored with its offset from UTC, so that it stays the same instant in another time zone. Times
  * such as `yesterday` and `2 h ago` stay relative.
  */
-import { openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
+import { openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
 import type { Range } from '../records/range.ts'
 import { type Comparison, type Condition, comparesTimes } from './condition.ts'
 

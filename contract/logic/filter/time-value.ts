@@ -1,6 +1,6 @@
 /** Reads the times in records and in conditions, so that a condition compares instants and not their texts. */
 import { DAY_MS } from '#broker/base/units'
-import { openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
+import { openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
 import type { RecordPlace } from '../../messages.ts'
 import type { RecordFilter } from '../../record-filter.ts'
 import { parseDurationValue } from '../time/parse-duration.ts'

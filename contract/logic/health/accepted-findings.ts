@@ -1,6 +1,6 @@
 /** The file in which a team accepts findings about its clients, each with a reason. */
 import { z } from 'zod'
-import { FINDING_KINDS } from '#broker/applications/model/application'
+import { FINDING_KINDS } from '#broker/model/applications/application'
 import { AppError } from '../../errors.ts'
 import { parseJsonFile } from '../text/text-file.ts'
 

@@ -1,6 +1,6 @@
 /** Decides which problems of a cluster need attention. */
 
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import type { Broker, ClusterSummary } from '#contract/brokers'
 import type { ClusterMap } from '#contract/cluster-map'
 import type { GroupStats } from '#contract/history'

@@ -1,5 +1,5 @@
 /** The problems of brokers that the cluster reports as up. Every page, the command and MCP describe them with these words. */
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import type { Broker, SilentBroker } from '../../brokers.ts'
 import type { AttentionItem } from '../../health.ts'
 import { plural } from '../text/format-number.ts'

@@ -1,8 +1,8 @@
 /** Reads the cells of the records table from a record. The UI and `loupe consume --view` share this. */
 
-import { removeByteMarks } from '#broker/base/paths/byte-marks'
-import type { JsonChild, JsonType } from '#broker/base/paths/json-outline'
-import { ValueView } from '#broker/base/paths/value-view'
+import { removeByteMarks } from '#broker/data/paths/byte-marks'
+import type { JsonChild, JsonType } from '#broker/data/paths/json-outline'
+import { ValueView } from '#broker/data/paths/value-view'
 import type { PayloadPreview, RecordPreview } from '../../messages.ts'
 import { pathText } from '../filter/condition.ts'
 

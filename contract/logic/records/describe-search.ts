@@ -1,4 +1,4 @@
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import type { SendBackPlan } from '../../recovery.ts'
 
 const MAX_NAMED_TOPICS = 10

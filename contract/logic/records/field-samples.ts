@@ -8,9 +8,9 @@ import {
   type JsonSpan,
   listJsonChildren,
   readJsonScalar,
-} from '#broker/base/paths/json-outline'
-import { ANY_CHILD, isIndex } from '#broker/base/paths/value-view'
-import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from '#broker/base/paths/wrappers'
+} from '#broker/data/paths/json-outline'
+import { ANY_CHILD, isIndex } from '#broker/data/paths/value-view'
+import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from '#broker/data/paths/wrappers'
 import type { RecordPreview } from '../../messages.ts'
 import { findNearestName } from '../text/nearest-name.ts'
 

@@ -1,7 +1,7 @@
 /** After a search without a match, looks for the records that the user probably meant. */
 
-import { ANY_CHILD } from '#broker/base/paths/value-view'
-import { OPERATIONS, openEnvelope } from '#broker/base/paths/wrappers'
+import { ANY_CHILD } from '#broker/data/paths/value-view'
+import { OPERATIONS, openEnvelope } from '#broker/data/paths/wrappers'
 import type { CallOptions } from '../../define.ts'
 import type { RecordPreview, ScanEvent, ScanInput, TopicsScan } from '../../messages.ts'
 import { createSearchFilter, type RecordFilter } from '../../record-filter.ts'

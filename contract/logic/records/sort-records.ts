@@ -1,6 +1,6 @@
 /** Sorts records by a column. Numbers and times keep all their digits. */
 
-import { findJsonRoot, listJsonChildren } from '#broker/base/paths/json-outline'
+import { findJsonRoot, listJsonChildren } from '#broker/data/paths/json-outline'
 import type { RecordSort } from '../../views.ts'
 import { compareValues, JSON_NUMBER_PATTERN } from '../filter/compare-values.ts'
 import { parseRecordDuration } from '../time/parse-duration.ts'

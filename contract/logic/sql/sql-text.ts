@@ -1,6 +1,6 @@
 /** Tokenizes and quotes SQL text, and formats result values. The UI and the services share these functions. */
 
-import { jsonStringsOr } from '#broker/base/paths/json-tokens'
+import { jsonStringsOr } from '#broker/data/paths/json-tokens'
 import type { SqlColumn, SqlRow } from '../../sql.ts'
 import { type CsvForm, formatCsvText } from '../text/csv-text.ts'
 

@@ -1,5 +1,5 @@
 /** Decodes the text files that users bring. Every place that opens such a file uses `decodeTextFile`. */
-import { findJsonError } from '#broker/serde/json-text/json-node'
+import { findJsonError } from '#broker/data/json/json-node'
 import { AppError, listChoices } from '../../errors.ts'
 import { describeNonText, detectEncoding } from './detect-encoding.ts'
 import type { Encoding } from './text-encoding.ts'

@@ -4,7 +4,7 @@
  */
 
 import { DAY_MS, SECOND_MS } from '#broker/base/units'
-import { openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
+import { openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
 import type { Settings } from '../../settings.ts'
 import type { Int64 } from '../../values.ts'
 import { readDuration } from '../text/read-amount.ts'

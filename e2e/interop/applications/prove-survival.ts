@@ -1,8 +1,8 @@
 /** Runs every fault against generated applications on stock clients, and compares the report with what a stock consumer reads. */
 import path from 'node:path'
-import { SURVIVAL_FAULTS } from '../../../broker/applications/model/fault.ts'
 import { SeededRandom } from '../../../broker/base/random.ts'
 import { MINUTE_MS } from '../../../broker/base/units.ts'
+import { SURVIVAL_FAULTS } from '../../../broker/model/applications/fault.ts'
 import { listSeeds } from '../../../broker/testing/case-counts.ts'
 import { openControlPort } from '../../../electron/control/control-port.ts'
 import { startCluster } from '../../../electron/library.ts'

@@ -1,6 +1,6 @@
 /** Finds the fields in which two normalized responses differ, and looks them up in the list of known differences. */
 import { isObject } from '#broker/base/objects'
-import { DIFFERENCES, type Difference, type DifferenceMatcher } from '#broker/handlers/differences'
+import { DIFFERENCES, type Difference, type DifferenceMatcher } from '#broker/server/handlers/differences'
 import { listErrors } from './normalize.ts'
 import type { Exchange } from './sequence.ts'
 

@@ -1,7 +1,7 @@
 /** Removes from messages what depends on time, chance or the machine, so that the rest can be compared. */
 import { isObject } from '#broker/base/objects'
-import { BATCH_FIELD_POSITIONS, BATCH_HEADER_BYTES, splitBatches } from '#broker/wire/record-batch'
-import { decodeRecords } from '#broker/wire/record-batch-records'
+import { BATCH_FIELD_POSITIONS, BATCH_HEADER_BYTES, splitBatches } from '#broker/protocol/record-batch'
+import { decodeRecords } from '#broker/protocol/record-batch-records'
 import { type Message, UNKNOWN_ID, UNKNOWN_PRODUCER_ID, ZERO_ID } from './request-shapes.ts'
 
 export interface Scope {

@@ -2,8 +2,8 @@
 import { assert } from '#broker/base/assert'
 import { isObject } from '#broker/base/objects'
 import type { Random } from '#broker/base/random'
-import type { Field, Fields } from '#broker/wire/schema/schema-dsl'
-import { fieldDefault, includesVersion } from '#broker/wire/testing/schema-arbitrary'
+import type { Field, Fields } from '#broker/protocol/schema/schema-dsl'
+import { fieldDefault, includesVersion } from '#broker/protocol/testing/schema-arbitrary'
 
 export type Message = Readonly<Record<string, unknown>>
 

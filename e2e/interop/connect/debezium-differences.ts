@@ -1,7 +1,8 @@
 /** Compares the change events of a table, and lists where Loupe differs from Debezium on purpose. */
+
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../broker/data/json/json-node.ts'
 import type { Dialect } from '../../../broker/ecosystem/connect/testing/workloads/dialect.ts'
 import type { Workload } from '../../../broker/ecosystem/connect/testing/workloads/generate-workload.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../broker/serde/json-text/json-node.ts'
 
 /** JSON texts with their schemas. */
 export interface CapturedEvent {

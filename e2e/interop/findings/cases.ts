@@ -7,7 +7,7 @@
  *     consumer ID TOPIC SETTING…   join ID…   read ID COUNT [commit|short]   store ID   sleep MS   close ID
  *     rewind ID   poll ID MS
  */
-import type { FindingKind } from '../../../broker/applications/model/application.ts'
+import type { FindingKind } from '../../../broker/model/applications/application.ts'
 
 export type Library = 'java' | 'librdkafka' | 'kafkajs'
 

@@ -1,22 +1,23 @@
 /**
- * Checks the catalogue in `broker/config` against the definitions in Kafka's jars, and against a running Kafka. After
+ * Checks the catalogue in `broker/server/config` against the definitions in Kafka's jars, and against a running Kafka. After
  * an update of the jars, the failure lists what the new release has changed.
  */
-import { brokerConfigs } from '../../../broker/config/broker-configs.ts'
-import { clientMetricsConfigs } from '../../../broker/config/client-metrics-configs.ts'
+
+import {
+  type DescribeConfigsResponseResult,
+  describeConfigs,
+} from '../../../broker/protocol/generated/describe-configs.ts'
+import { brokerConfigs } from '../../../broker/server/config/broker-configs.ts'
+import { clientMetricsConfigs } from '../../../broker/server/config/client-metrics-configs.ts'
 import {
   type ConfigCatalogue,
   type ConfigDefinition,
   normalizeValue,
   validateValue,
-} from '../../../broker/config/definition.ts'
-import { groupConfigs } from '../../../broker/config/group-configs.ts'
-import { topicConfigs } from '../../../broker/config/topic-configs.ts'
-import { CONFIG_RESOURCE } from '../../../broker/metadata/configs.ts'
-import {
-  type DescribeConfigsResponseResult,
-  describeConfigs,
-} from '../../../broker/wire/generated/describe-configs.ts'
+} from '../../../broker/server/config/definition.ts'
+import { groupConfigs } from '../../../broker/server/config/group-configs.ts'
+import { topicConfigs } from '../../../broker/server/config/topic-configs.ts'
+import { CONFIG_RESOURCE } from '../../../broker/server/metadata/configs.ts'
 import { CheckFailure } from '../checks.ts'
 import { createTopicWithValues, withLoupeClient } from '../kafka-tools/tool.ts'
 import type { RunContext } from '../program.ts'

@@ -1,11 +1,11 @@
 /** Checks how a broker throttles clients that open a new connection for each request. */
 import { KafkaClient, readRecord, systemRuntime } from '#broker'
-import { ClientConnection } from '#broker/net/client-connection'
-import { parseAddress } from '#broker/net/parse-address'
+import { ClientConnection } from '#broker/client/connection/client-connection'
+import { parseAddress } from '#broker/client/connection/parse-address'
+import { fetch } from '#broker/protocol/generated/fetch'
+import { produce } from '#broker/protocol/generated/produce'
+import { encodeBatch } from '#broker/protocol/record-batch-records'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import { fetch } from '#broker/wire/generated/fetch'
-import { produce } from '#broker/wire/generated/produce'
-import { encodeBatch } from '#broker/wire/record-batch-records'
 import { expectEqual } from '../checks.ts'
 
 const TOPIC = 'throttled'

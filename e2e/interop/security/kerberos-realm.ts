@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { loadKerberos } from '#broker/net/kerberos'
+import { loadKerberos } from '#broker/client/connection/kerberos'
 import { findFreePort } from '../apache-kafka.ts'
 import type { RunContext } from '../program.ts'
 

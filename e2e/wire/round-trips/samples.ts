@@ -1,8 +1,8 @@
 /** Generates the records of the round trips. avsc and protobufjs encode them, and not Loupe's codecs. */
 import avro from 'avsc'
 import { SeededRandom } from '#broker/base/random'
-import { allMessages } from '#broker/serde/protobuf/message-indexes'
-import { parseProtoFile } from '#broker/serde/protobuf/parse-protobuf'
+import { allMessages } from '#broker/data/serde/protobuf/message-indexes'
+import { parseProtoFile } from '#broker/data/serde/protobuf/parse-protobuf'
 import type { SchemaType } from '#contract/schemas'
 
 export interface Item {

@@ -2,7 +2,7 @@
 import { inspect } from 'node:util'
 import { type RunningCluster } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { AppError } from '#contract/errors'
 import { openSqlFixture, type SqlFixture } from '../../../electron/testing/sql-fixture.ts'

@@ -1,7 +1,7 @@
 /** Runs `loupe clients survive --command` against a generated application, and counts its output with kafkajs. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import kafkajs, { type Kafka } from 'kafkajs'
-import type { SurvivalFault } from '#broker/applications/model/fault'
+import type { SurvivalFault } from '#broker/model/applications/fault'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import type { startCluster } from '../../../electron/library.ts'
 import { createCommandFixture } from '../../../electron/testing/command-fixture.ts'

@@ -1,6 +1,6 @@
 /** Selects the differences that `loupe promote` applies, and previews them. */
 import { countOf } from '#broker/base/count-of'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import type { ClusterDifference } from '#contract/config-files'
 import { splitIntoBatches } from '#contract/logic/changes/change-batches'
 import type { ClusterContext } from '../read-cluster.ts'

@@ -1,7 +1,8 @@
 /** `loupe audit` */
-import { ALLOWABLE_OUTCOMES, AUDIT_OUTCOMES } from '#broker/applications/model/audit'
-import { describeOffsets } from '#broker/applications/model/describe-audit'
+
 import { SECOND_MS } from '#broker/base/units'
+import { ALLOWABLE_OUTCOMES, AUDIT_OUTCOMES } from '#broker/model/applications/audit'
+import { describeOffsets } from '#broker/model/applications/describe-audit'
 import { MAX_LISTED_AUDIT_RECORDS } from '#contract/audit'
 import { UsageError } from '../../flags/options.ts'
 import { readCommand } from '../command.ts'

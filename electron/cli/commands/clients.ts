@@ -1,7 +1,7 @@
 /** `loupe clients` */
 
-import type { Application, Finding } from '#broker/applications/model/application'
-import { describeLibrary } from '#broker/applications/model/describe-fault'
+import type { Application, Finding } from '#broker/model/applications/application'
+import { describeLibrary } from '#broker/model/applications/describe-fault'
 import { advice, lacksNothing } from '#contract/caveat'
 import { AclFileKind } from '#contract/clients'
 import { AppError } from '#contract/errors'

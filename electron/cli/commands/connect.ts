@@ -1,7 +1,7 @@
 /** `loupe connect` */
 
 import { once } from 'node:events'
-import { parseProperties } from '#broker/base/java-properties'
+import { parseProperties } from '#broker/data/text/java-properties'
 import { toConnectOptions } from '../../flags/connect-flags.ts'
 import { UsageError } from '../../flags/options.ts'
 import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'

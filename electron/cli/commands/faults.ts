@@ -1,7 +1,7 @@
 /** `loupe faults` */
-import { describeRule } from '#broker/applications/model/describe-fault'
-import { FaultError, type FaultRule } from '#broker/applications/model/fault'
-import { parseFaultAction, parseFaultRule } from '#broker/applications/model/parse-fault'
+import { describeRule } from '#broker/model/applications/describe-fault'
+import { FaultError, type FaultRule } from '#broker/model/applications/fault'
+import { parseFaultAction, parseFaultRule } from '#broker/model/applications/parse-fault'
 import { parseIntegerOption, UsageError } from '../../flags/options.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { type Command, type CommandGroup, changeCommand, clusterCommand, readCommand } from '../command.ts'

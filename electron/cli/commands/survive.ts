@@ -1,12 +1,13 @@
 /** `loupe clients survive` */
-import { describeAuditRule } from '#broker/applications/model/describe-audit'
+
+import { SECOND_MS } from '#broker/base/units'
+import { describeAuditRule } from '#broker/model/applications/describe-audit'
 import {
   DEFAULT_SURVIVAL_FAULTS,
   describeSurvivalEffects,
   SURVIVAL_FAULTS,
   type SurvivalRun,
-} from '#broker/applications/model/fault'
-import { SECOND_MS } from '#broker/base/units'
+} from '#broker/model/applications/fault'
 import { UsageError } from '../../flags/options.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand } from '../command.ts'

@@ -1,7 +1,7 @@
 /** Decides whether `loupe clients --check` and `loupe run --check` fail. */
 import fs from 'node:fs/promises'
-import { FINDING_KINDS } from '#broker/applications/model/application'
 import { describeError } from '#broker/base/logger'
+import { FINDING_KINDS } from '#broker/model/applications/application'
 import { type AcceptedFinding, parseAcceptedFindings } from '#contract/logic/health/accepted-findings'
 import { decodeTextFile } from '#contract/logic/text/text-file'
 import { type ClusterUse, describeMissingUse } from '../../control/cluster-use.ts'

@@ -1,5 +1,5 @@
 /** Runs an audit to its end, for the command, assistants and the test kits. */
-import type { AuditOptions, AuditReport } from '#broker/applications/model/audit'
+import type { AuditOptions, AuditReport } from '#broker/model/applications/audit'
 import type { SqlProgress } from '#contract/sql'
 import { createAuditor } from '../../services/shared/create-auditor.ts'
 import type { ClusterContext } from '../read-cluster.ts'

@@ -4,7 +4,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { waitUntil } from '#broker/base/wait-until'
-import { systemClock } from '#broker/node/system/system-clock'
+import { systemClock } from '#broker/system/runtime/system-clock'
 import { AppError } from '#contract/errors'
 import type { ReachedLab } from './reach-lab.ts'
 

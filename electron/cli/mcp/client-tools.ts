@@ -1,9 +1,9 @@
 /** The tools that see and break the applications of a local or throw-away cluster. */
 
 import { z } from 'zod'
-import { hideRecordContent } from '#broker/applications/model/describe-audit'
-import { describeSurvivalEffects, SURVIVAL_FAULTS } from '#broker/applications/model/fault'
-import { parseFaultAction, parseFaultRule } from '#broker/applications/model/parse-fault'
+import { hideRecordContent } from '#broker/model/applications/describe-audit'
+import { describeSurvivalEffects, SURVIVAL_FAULTS } from '#broker/model/applications/fault'
+import { parseFaultAction, parseFaultRule } from '#broker/model/applications/parse-fault'
 import { AppError } from '#contract/errors'
 import { withFaultErrors } from '../../services/shared/cluster/with-fault-errors.ts'
 import { type ReachedLab, reachLab, reachOwnLab } from '../lab/reach-lab.ts'

@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { approximate } from '#contract/caveat'
 import { AppError, refusal } from '#contract/errors'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'

@@ -1,6 +1,6 @@
 /** Runs a script of streaming SQL, and prints its results as they come. */
 import { countOf } from '#broker/base/count-of'
-import { positionAt } from '#broker/serde/json-text/json-node'
+import { positionAt } from '#broker/data/json/json-node'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent, KsqlProblem } from '#contract/ksql'
 import { joinChanges } from '#contract/logic/sql/ksql-steps'

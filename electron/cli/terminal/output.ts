@@ -2,7 +2,7 @@
 
 import { countOf } from '#broker/base/count-of'
 import { isObject } from '#broker/base/objects'
-import { SENTENCE_FIELD, showQuotes } from '#broker/base/quoted-text'
+import { SENTENCE_FIELD, showQuotes } from '#broker/data/text/quoted-text'
 import { approximate, type Caveat, listMessages, mergeCaveats } from '#contract/caveat'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
 import { formatCsvText } from '#contract/logic/text/csv-text'

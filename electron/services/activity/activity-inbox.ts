@@ -10,7 +10,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
-import { replaceFileSync } from '#broker/files/replace-file'
+import { replaceFileSync } from '#broker/system/files/replace-file'
 import { setAside } from '../../store/set-aside.ts'
 import { StoredEntry } from './activity-rows.ts'
 

@@ -3,8 +3,8 @@
  * gets the first outputs. Each row of the result is a kind and a JSON object.
  */
 import { z } from 'zod'
-import { AUDIT_OUTCOMES, type AuditRole } from '#broker/applications/model/audit'
-import { MASK } from '#broker/base/mask'
+import { MASK } from '#broker/data/text/mask'
+import { AUDIT_OUTCOMES, type AuditRole } from '#broker/model/applications/audit'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlRow } from '#contract/sql'
 import { SINCE_MARGIN_MS } from './audit-ranges.ts'

@@ -1,8 +1,8 @@
 /** Reads the newest records of an application, and learns a rule from them. */
 
-import type { LearnedRule, LearnOptions } from '#broker/applications/model/audit'
 import { delay } from '#broker/base/clock'
-import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
+import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
+import type { LearnedRule, LearnOptions } from '#broker/model/applications/audit'
 import { classifySqlType, quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { AuditedCluster } from './audited-cluster.ts'
 import { type Fields, learnRule, MIN_LEARNED_RECORDS } from './learn-rule.ts'

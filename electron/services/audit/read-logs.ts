@@ -2,7 +2,7 @@
 
 import { throwFirstError } from '#broker/client/failures'
 import type { KafkaClient, TopicPartition } from '#broker/client/index'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { AppError } from '#contract/errors'
 
 /** One offset for each partition of each topic. */

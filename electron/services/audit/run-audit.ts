@@ -3,10 +3,10 @@
  * were read, and no open transaction can hide its output. The statement runs again until Loupe knows both.
  */
 
-import type { AuditOptions, AuditReport } from '#broker/applications/model/audit'
 import { assert } from '#broker/base/assert'
 import { delay } from '#broker/base/clock'
 import { SECOND_MS } from '#broker/base/units'
+import type { AuditOptions, AuditReport } from '#broker/model/applications/audit'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
 import type { SqlProgress } from '#contract/sql'

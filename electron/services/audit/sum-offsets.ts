@@ -3,8 +3,8 @@
  * Invariant: in each partition, the parts add up to the number of offsets in the range.
  */
 
-import type { AuditedPartition, OffsetPart } from '#broker/applications/model/audit'
 import { assert } from '#broker/base/assert'
+import type { AuditedPartition, OffsetPart } from '#broker/model/applications/audit'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { type AuditRange, countDeleted } from './audit-ranges.ts'
 import type { AuditQuery, AuditRows, RawPart } from './audit-statement.ts'

@@ -1,5 +1,8 @@
 /** Judges the rows of the audit statement. An audit passes only if each offset is in a part that is known to be fine. */
 
+import { assert } from '#broker/base/assert'
+import { countOf } from '#broker/base/count-of'
+import { MINUTE_MS } from '#broker/base/units'
 import {
   AUDIT_OUTCOMES,
   type AuditedPartition,
@@ -9,11 +12,8 @@ import {
   type AuditStep,
   INPUT_OUTCOMES,
   type OffsetPart,
-} from '#broker/applications/model/audit'
-import { countPart, summarizeAudit } from '#broker/applications/model/describe-audit'
-import { assert } from '#broker/base/assert'
-import { countOf } from '#broker/base/count-of'
-import { MINUTE_MS } from '#broker/base/units'
+} from '#broker/model/applications/audit'
+import { countPart, summarizeAudit } from '#broker/model/applications/describe-audit'
 import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import { countDeleted, SINCE_MARGIN_MS } from './audit-ranges.ts'
 import { type AuditQuery, type AuditRows, RAW_OUTCOMES, type RawOutcome, UNNEST } from './audit-statement.ts'

@@ -1,6 +1,6 @@
 /** The `balancer` thread. Reading and planning 200,000 replicas would block the main thread for seconds. */
 
-import { runWorker } from '#broker/cluster/run-worker'
+import { runWorker } from '#broker/system/threads/run-worker'
 import { approximate } from '#contract/caveat'
 import type { Implements } from '#contract/define'
 import { ClientCache } from '../shared/cluster/client-cache.ts'

@@ -6,9 +6,9 @@
 
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
-import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
-import { KafkaError } from '#broker/wire/kafka-error'
+import { formatNames } from '#broker/data/text/format-names'
+import { KafkaError } from '#broker/protocol/kafka-error'
 import type { Move } from '#contract/balancer'
 import { AppError } from '#contract/errors'
 import { addedBy, bytesToCopy, takeWave } from '#contract/logic/changes/reassignment'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { systemClock } from '#broker/node/system/system-clock'
+import { systemClock } from '#broker/system/runtime/system-clock'
 import { AppError } from '#contract/errors'
 import { CoordinatorTracker } from './coordinator-tracker.ts'
 

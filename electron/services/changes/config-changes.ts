@@ -1,7 +1,7 @@
 /** Sets and removes configs of topics and brokers. Those of one resource are checked and sent together. */
 
 import { assert } from '#broker/base/assert'
-import { START_ONLY_CONFIG, START_ONLY_NOTE } from '#broker/config/without-effect'
+import { START_ONLY_CONFIG, START_ONLY_NOTE } from '#broker/server/config/without-effect'
 import { type ClusterChange, getChangedObjectName } from '#contract/changes'
 import { compareValue, sentOnce } from '../shared/changes/carry-out.ts'
 import {

@@ -1,6 +1,6 @@
 /** Reads the values that are in effect for a topic or for brokers, before and after a set of config changes. */
-import { formatNames } from '#broker/base/format-names'
-import { topicConfigs } from '#broker/config/topic-configs'
+import { formatNames } from '#broker/data/text/format-names'
+import { topicConfigs } from '#broker/server/config/topic-configs'
 import type { ConfigEntry } from '#contract/brokers'
 import { AppError } from '#contract/errors'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'

@@ -1,7 +1,7 @@
 /** Asks Loupe's worker whether the database proves that a mask or an exclusion hides nothing, or that a new sink has no table of its own. */
 import { z } from 'zod'
 import { AssertionError } from '#broker/base/assert'
-import { hasHidingSetting, needsDatabaseCheck } from '#broker/base/hiding-settings'
+import { hasHidingSetting, needsDatabaseCheck } from '#broker/model/hiding-settings'
 import type { ClusterChange } from '#contract/changes'
 import { ServerFinding } from '#contract/connect'
 import { listChangedSettings } from '#contract/logic/connect/connector-secrets'

@@ -1,12 +1,12 @@
 /** Decides from the values in effect whether a change of configs lets Kafka delete records, and estimates how many. */
-import { formatNames } from '#broker/base/format-names'
 
 import { partitionKey } from '#broker/base/partition-key'
+import { formatNames } from '#broker/data/text/format-names'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_TIMESTAMP,
   LATEST_TIMESTAMP,
-} from '#broker/wire/special-timestamps'
+} from '#broker/protocol/special-timestamps'
 import { listMessages } from '#contract/caveat'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import type { GroupOffset, GroupWithOffsets } from '../shared/offsets/group-offsets.ts'

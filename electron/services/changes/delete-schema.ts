@@ -1,8 +1,8 @@
 /** Deletes one or all versions of a schema registry subject. */
 
 import { z } from 'zod'
-import { subjectPath } from '#broker/registry-client/registry-client'
-import { NO_SETTINGS, readSubjectSettings } from '#broker/registry-client/subject-settings'
+import { subjectPath } from '#broker/client/registry/registry-client'
+import { NO_SETTINGS, readSubjectSettings } from '#broker/client/registry/subject-settings'
 import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/changes'
 import { combineReadings } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/changes/change-handler.ts'

@@ -1,7 +1,7 @@
 /** Deletes a topic with its records. */
 
 import type { KafkaClient, TopicMetadata } from '#broker'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { ClusterChange } from '#contract/changes'
 import { sentOnce } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeHandler } from '../shared/changes/change-handler.ts'

@@ -1,15 +1,15 @@
 /** Helpers that are shared by the handlers for schema registry changes. */
 
-import { splitUrls } from '#broker/base/split-urls'
-import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
-import { toConfluentUrl } from '#broker/registry-client/apicurio-url'
-import { type OpenFields, withoutFields } from '#broker/registry-client/open-fields'
+import { toConfluentUrl } from '#broker/client/registry/apicurio-url'
+import { type OpenFields, withoutFields } from '#broker/client/registry/open-fields'
 import {
   listSettingsRequests,
   readSubjectSettings,
   readUnusualMode,
-} from '#broker/registry-client/subject-settings'
-import { describeLoss } from '#broker/registry-client/subject-versions'
+} from '#broker/client/registry/subject-settings'
+import { describeLoss } from '#broker/client/registry/subject-versions'
+import { splitUrls } from '#broker/model/split-urls'
+import { nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'

@@ -1,21 +1,21 @@
 /** Registers deleted versions of a subject again. The registry recognizes each schema and reuses its id. */
 import { describeError } from '#broker/base/logger'
-import { findServiceError, nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
-import { haveSameFields, withoutFields } from '#broker/registry-client/open-fields'
-import { subjectPath } from '#broker/registry-client/registry-client'
+import { haveSameFields, withoutFields } from '#broker/client/registry/open-fields'
+import { subjectPath } from '#broker/client/registry/registry-client'
 import {
   NO_SETTINGS,
   readSubjectSettings,
   type SubjectSettings,
   writeSubjectSettings,
-} from '#broker/registry-client/subject-settings'
+} from '#broker/client/registry/subject-settings'
 import {
   addVersion,
   findVersion,
   readSchemaById,
   readVersion,
-} from '#broker/registry-client/subject-versions'
-import { toSchemaBody, withoutInheriting } from '#broker/registry-client/whole-schema'
+} from '#broker/client/registry/subject-versions'
+import { toSchemaBody, withoutInheriting } from '#broker/client/registry/whole-schema'
+import { findServiceError, nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { combineReadings, type Reading } from '../shared/changes/carry-out.ts'

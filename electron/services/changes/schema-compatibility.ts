@@ -1,14 +1,15 @@
 /** Sets or removes the compatibility level of a subject or of the schema registry. */
-import { formatNames } from '#broker/base/format-names'
-import { listSubjects } from '#broker/registry-client/list-subjects'
-import { listLostFields } from '#broker/registry-client/open-fields'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/registry-client/subject-batch'
+
+import { listSubjects } from '#broker/client/registry/list-subjects'
+import { listLostFields } from '#broker/client/registry/open-fields'
+import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
 import {
   NO_SETTINGS,
   readSubjectSettings,
   type SubjectSettings,
   writeSubjectSettings,
-} from '#broker/registry-client/subject-settings'
+} from '#broker/client/registry/subject-settings'
+import { formatNames } from '#broker/data/text/format-names'
 import type { ClusterChange } from '#contract/changes'
 import { compareValue } from '../shared/changes/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'

@@ -1,7 +1,7 @@
 /** Sets or removes the mode of a subject or of the schema registry. */
 
 import { z } from 'zod'
-import { nullIfNotFound } from '#broker/http/service-error'
+import { nullIfNotFound } from '#broker/system/http/service-error'
 import type { ClusterChange } from '#contract/changes'
 import { RegistryMode } from '#contract/schemas'
 import { compareValue } from '../shared/changes/carry-out.ts'

@@ -1,6 +1,6 @@
 /** Replaces the settings of a subject other than its compatibility level. */
-import { type OpenFields, toComparable } from '#broker/registry-client/open-fields'
-import { readSubjectSettings, writeSubjectSettings } from '#broker/registry-client/subject-settings'
+import { type OpenFields, toComparable } from '#broker/client/registry/open-fields'
+import { readSubjectSettings, writeSubjectSettings } from '#broker/client/registry/subject-settings'
 import type { ClusterChange } from '#contract/changes'
 import { compareValue } from '../shared/changes/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'

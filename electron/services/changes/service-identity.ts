@@ -1,5 +1,5 @@
 /** Binds a change to the schema registry or the Connect cluster that gets it, because a connection can be edited. */
-import { splitUrls } from '#broker/base/split-urls'
+import { splitUrls } from '#broker/model/split-urls'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { type Identity, isLocalId } from '#contract/values'

@@ -1,8 +1,8 @@
 /** Finds the signs that topics are in use: groups that read them, and recent records. */
 
 import type { TopicMetadata } from '#broker'
-import { formatNames } from '#broker/base/format-names'
 import { DAY_MS } from '#broker/base/units'
+import { formatNames } from '#broker/data/text/format-names'
 import { incomplete, listMessages, type WithCaveats } from '#contract/caveat'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'

@@ -1,10 +1,10 @@
 /** The `clients` service. It passes calls to the lab of a local cluster, and adds masking and the activity log. */
 
-import type { ApplicationDetail, MessageContent } from '#broker/applications/model/application'
-import { hideRecordContent } from '#broker/applications/model/describe-audit'
-import { describeRule } from '#broker/applications/model/describe-fault'
+import { Masker } from '#broker/data/masking/masker'
 import { setLabAuditor } from '#broker/launch/cluster-lab'
-import { Masker } from '#broker/serde/masker'
+import type { ApplicationDetail, MessageContent } from '#broker/model/applications/application'
+import { hideRecordContent } from '#broker/model/applications/describe-audit'
+import { describeRule } from '#broker/model/applications/describe-fault'
 import type { AppServices } from '#contract'
 import type { AclFileKind } from '#contract/clients'
 import { type Observed, toObserved } from '#contract/clients'

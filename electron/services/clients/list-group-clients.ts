@@ -1,5 +1,5 @@
-import type { ClientList } from '#broker/applications/model/application'
-import { isDefaultName, toApplicationName } from '#broker/applications/model/client-name'
+import type { ClientList } from '#broker/model/applications/application'
+import { isDefaultName, toApplicationName } from '#broker/model/applications/client-name'
 import { incomplete } from '#contract/caveat'
 import { type Observed } from '#contract/clients'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'

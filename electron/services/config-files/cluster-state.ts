@@ -1,5 +1,5 @@
 /** The configuration of a cluster, as files describe it or as the cluster reports it. */
-import type { OpenFields } from '#broker/registry-client/open-fields'
+import type { OpenFields } from '#broker/client/registry/open-fields'
 import type { Acl } from '#contract/acls'
 import type { ObjectKind, ObjectScope } from '#contract/config-files'
 import type { ConnectorConfig } from '#contract/connect'

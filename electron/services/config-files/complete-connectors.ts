@@ -1,5 +1,5 @@
 /** Gives the connectors of files their safe settings, with the same function as the form and the command. */
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { SECRET_PLACEHOLDER } from '#contract/config-files'
 import type { OldOffsetsChoice } from '#contract/connect'
 import { type Choice, listChoices, refusal } from '#contract/errors'

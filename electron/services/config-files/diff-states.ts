@@ -1,7 +1,7 @@
 /** Finds the changes that turn one state into another. It does no I/O, and the wanted state can come from files or a cluster. */
 
-import { haveSameFields, withoutFields } from '#broker/registry-client/open-fields'
-import { withoutInheriting } from '#broker/registry-client/whole-schema'
+import { haveSameFields, withoutFields } from '#broker/client/registry/open-fields'
+import { withoutInheriting } from '#broker/client/registry/whole-schema'
 import { aclKey } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/config-files'

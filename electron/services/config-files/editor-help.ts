@@ -1,7 +1,7 @@
 /** What the editor needs without a cluster: completions, which are derived from the formats, and the mistakes of a file. */
 
 import { z } from 'zod'
-import { topicConfigs } from '#broker/config/topic-configs'
+import { topicConfigs } from '#broker/server/config/topic-configs'
 import { approximate } from '#contract/caveat'
 import type { Completions, ConfigPlan } from '#contract/config-files'
 import { findNearestName } from '#contract/logic/text/nearest-name'

@@ -1,5 +1,5 @@
-import type { ApplicationDetail, Permission } from '#broker/applications/model/application'
-import { STREAMS_TOPIC } from '#broker/applications/model/client-name'
+import type { ApplicationDetail, Permission } from '#broker/model/applications/application'
+import { STREAMS_TOPIC } from '#broker/model/applications/client-name'
 import { ACL_WILDCARD, Acl } from '#contract/acls'
 import type { AclFileKind } from '#contract/clients'
 import { type Observed } from '#contract/clients'

@@ -1,6 +1,6 @@
 /** Compares files with a cluster, and lets the cluster check each change. */
 
-import { topicConfigs } from '#broker/config/topic-configs'
+import { topicConfigs } from '#broker/server/config/topic-configs'
 import { approximate } from '#contract/caveat'
 import { ClusterChange } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope, type PasswordChoice } from '#contract/config-files'

@@ -1,8 +1,8 @@
 /** Reads the configuration of a cluster. If a part cannot be read, the call fails: a gap would look like a difference. */
 
 import { KafkaError } from '#broker'
-import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
+import { NEEDS_OPERATION } from '#broker/model/fixed-phrases'
 import type { AppServices } from '#contract'
 import { type Acl, aclKey } from '#contract/acls'
 import { explainCaveats } from '#contract/caveat'

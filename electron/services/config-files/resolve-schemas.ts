@@ -1,8 +1,8 @@
 /** Asks the registry about the schemas of files, because only the registry knows whether two texts are the same schema. */
-import { nullIfFailed } from '#broker/registry-client/list-schemas'
-import { haveSameFields } from '#broker/registry-client/open-fields'
-import { MAX_PARALLEL_SUBJECTS } from '#broker/registry-client/subject-batch'
-import { findVersion } from '#broker/registry-client/subject-versions'
+import { nullIfFailed } from '#broker/client/registry/list-schemas'
+import { haveSameFields } from '#broker/client/registry/open-fields'
+import { MAX_PARALLEL_SUBJECTS } from '#broker/client/registry/subject-batch'
+import { findVersion } from '#broker/client/registry/subject-versions'
 import type { SchemaReference } from '#contract/schemas'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'

@@ -1,7 +1,7 @@
 /** Turns Strimzi's `Kafka` and `KafkaNodePool` into the settings of a local cluster. It does no I/O. */
 import { z } from 'zod'
 import { type KafkaRelease, parseRelease } from '#broker'
-import { brokerConfigs } from '#broker/config/broker-configs'
+import { brokerConfigs } from '#broker/server/config/broker-configs'
 import { MAX_LOCAL_BROKERS } from '#contract/local-cluster'
 import { findReasonToSkip, limitReplicas } from '../shared/compose-files/plan-configs.ts'
 import type { ConfigFiles } from './read-files.ts'

@@ -1,5 +1,5 @@
 import type { KafkaClient } from '#broker'
-import type { Masker } from '#broker/serde/masker'
+import type { Masker } from '#broker/data/masking/masker'
 import type { ConnectorConfig } from '#contract/connect'
 import { CONNECTOR_MASK } from '#contract/logic/connect/connector-secrets'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'

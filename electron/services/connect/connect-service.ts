@@ -1,6 +1,6 @@
 /** The `connect` service. It only reads; the `changes` service changes connectors. It holds no state and no timer. */
 import { z } from 'zod'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
 import type { AppServices } from '#contract'
 import { withSubject } from '#contract/caveat'
 import { ServerFinding } from '#contract/connect'

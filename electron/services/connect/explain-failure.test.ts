@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { DataError } from '#broker/data/serde/model/data-error'
 import { RecordError } from '#broker/ecosystem/connect/tasks/pipeline'
-import { DataError } from '#broker/serde/model/data-error'
 import { explainFailure } from './explain-failure.ts'
 
 const toTrace = (...causes: string[]) =>

@@ -1,6 +1,7 @@
 /** Explains the stack trace of a failed connector or task. A trace starts with a generic wrapper; its cause is at the end. */
-import { TRACE_PHRASES } from '#broker/base/fixed-phrases'
-import { keepFirstLineOfQuotes } from '#broker/base/quoted-text'
+
+import { keepFirstLineOfQuotes } from '#broker/data/text/quoted-text'
+import { TRACE_PHRASES } from '#broker/model/fixed-phrases'
 import type { ConfigFix, ConnectorConfig, ConnectorFailure } from '#contract/connect'
 import { asSentence } from '../shared/runtime/sentence.ts'
 

@@ -4,13 +4,13 @@
  */
 
 import { z } from 'zod'
-import { ONLY_IN_JAVA, TRANSFORM_LABEL } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
-import { MASK } from '#broker/base/mask'
+import type { Masker } from '#broker/data/masking/masker'
+import { JavaRegex } from '#broker/data/serde/values/java-regex'
+import { MASK } from '#broker/data/text/mask'
 import { splitList } from '#broker/ecosystem/connect/index'
-import { TimeLimiter } from '#broker/ecosystem/time-limit'
-import type { Masker } from '#broker/serde/masker'
-import { JavaRegex } from '#broker/serde/values/java-regex'
+import { ONLY_IN_JAVA, TRANSFORM_LABEL } from '#broker/model/fixed-phrases'
+import { TimeLimiter } from '#broker/system/threads/time-limit'
 import { approximate } from '#contract/caveat'
 import {
   type ConfigFix,

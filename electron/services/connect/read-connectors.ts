@@ -1,10 +1,10 @@
 /** Reads connectors with their states, failures, rates and lags. */
 
 import { z } from 'zod'
-import { SNAPSHOT_ADVICE } from '#broker/base/fixed-phrases'
-import { quoteForeign, quoteJavaTrace } from '#broker/base/quoted-text'
+import { quoteForeign, quoteJavaTrace } from '#broker/data/text/quoted-text'
 import { checkConfig, JAVA_DIFFERENCES } from '#broker/ecosystem/connect/index'
-import { nullIfNotFound } from '#broker/http/service-error'
+import { SNAPSHOT_ADVICE } from '#broker/model/fixed-phrases'
+import { nullIfNotFound } from '#broker/system/http/service-error'
 import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import {
   type Connector,

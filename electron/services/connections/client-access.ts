@@ -2,16 +2,16 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import type { ClientAccess, SaslLogin } from '#broker'
-import { parseKubernetesHost } from '#broker/base/kubernetes-host'
 import type { ProxyServer, TlsClientOptions } from '#broker/base/network'
-import { splitUrls } from '#broker/base/split-urls'
 import { MIB } from '#broker/base/units'
-import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
-import { toTokenSource } from '#broker/http/to-token-source'
-import { type TokenSource } from '#broker/http/token-source'
-import type { AwsCredentialSource } from '#broker/net/aws-credentials'
-import type { AwsCredentials } from '#broker/net/aws-token'
+import type { AwsCredentialSource } from '#broker/client/connection/aws-credentials'
+import type { AwsCredentials } from '#broker/client/connection/aws-token'
+import { parseKubernetesHost } from '#broker/model/kubernetes-host'
+import { splitUrls } from '#broker/model/split-urls'
 import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '#broker/security/key-store'
+import { basicAuthorization, type HttpEndpoint } from '#broker/system/http/http-client'
+import { toTokenSource } from '#broker/system/http/to-token-source'
+import { type TokenSource } from '#broker/system/http/token-source'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,

@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import { splitUrls } from '#broker/base/split-urls'
+import { splitUrls } from '#broker/model/split-urls'
 import { ConnectionInput, ConnectionSecrets, ConnectionSecurity } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { parseJsonFile } from '#contract/logic/text/text-file'

@@ -1,4 +1,4 @@
-import { Listeners } from '#broker/base/listeners'
+import { Listeners } from '#broker/model/listeners'
 import type { SilentBroker } from '#contract/brokers'
 import type { ConnectionState } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'

@@ -7,8 +7,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { type ClientAccess, createSecuredNetwork } from '#broker'
 import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import { forgetAccessTokens } from '#broker/http/access-token'
-import type { HttpEndpoint } from '#broker/http/http-client'
+import { forgetAccessTokens } from '#broker/system/http/access-token'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
 import type { AppServices } from '#contract'
 import {
   type ConnectionProfile,

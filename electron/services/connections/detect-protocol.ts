@@ -2,10 +2,10 @@
 import { type ClientAccess, createSecuredNetwork } from '#broker'
 import { NetworkError, UnknownCertificateError } from '#broker/base/network'
 import { fieldsOf } from '#broker/base/objects'
-import { ClientConnection } from '#broker/net/client-connection'
-import { parseAddress } from '#broker/net/parse-address'
-import { saslHandshake } from '#broker/wire/generated/sasl-handshake'
-import { errorNameOf } from '#broker/wire/kafka-error'
+import { ClientConnection } from '#broker/client/connection/client-connection'
+import { parseAddress } from '#broker/client/connection/parse-address'
+import { saslHandshake } from '#broker/protocol/generated/sasl-handshake'
+import { errorNameOf } from '#broker/protocol/kafka-error'
 import { openAndClose, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
 
 /** Node.js error codes that show that the server uses TLS. */

@@ -4,9 +4,9 @@
  */
 
 import { type ClientAccess, KafkaClient } from '#broker'
-import { NO_BROKER } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
-import { apiVersions } from '#broker/wire/generated/api-versions'
+import { NO_BROKER } from '#broker/model/fixed-phrases'
+import { apiVersions } from '#broker/protocol/generated/api-versions'
 import type { BrokerDiagnosis, TestStep } from '#contract/connection-checks'
 import { AppError } from '#contract/errors'
 import { resolveHost, runStep, STEP_TIMEOUT_MS, type StepContext, testConnect } from './connection-steps.ts'

@@ -3,7 +3,7 @@ import { type Admin, type ClientAccess, type KafkaClientOptions, KafkaError } fr
 import type { Clock } from '#broker/base/clock'
 import type { Logger } from '#broker/base/logger'
 import type { BrokerStates } from '#broker/client/health/broker-states'
-import type { HttpEndpoint } from '#broker/http/http-client'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
 import { type ConnectionProfile, type ConnectionState, NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { MaskingRules } from '#contract/settings'
 import type { ConnectionId } from '#contract/values'

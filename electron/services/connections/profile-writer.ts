@@ -1,8 +1,8 @@
 /** Saves connections with their secrets. */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { forgetAccessTokens } from '#broker/http/access-token'
-import { resumeLogins } from '#broker/http/cancelled-logins'
+import { forgetAccessTokens } from '#broker/system/http/access-token'
+import { resumeLogins } from '#broker/system/http/cancelled-logins'
 import type { ConnectionInput, ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { ConnectionId, isLocalId } from '#contract/values'

@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import { type ClientAccess, systemRuntime } from '#broker'
-import { forgetAccessTokens } from '#broker/http/access-token'
-import { resumeLogins } from '#broker/http/cancelled-logins'
-import { requestAccessToken } from '#broker/http/http-client'
+import { forgetAccessTokens } from '#broker/system/http/access-token'
+import { resumeLogins } from '#broker/system/http/cancelled-logins'
+import { requestAccessToken } from '#broker/system/http/http-client'
 import type { KubernetesSettings } from '#contract/kubernetes'
 import { readWithKubectl } from './kubernetes/kubectl.ts'
 

@@ -1,5 +1,5 @@
 import { unescape } from 'node:querystring'
-import { splitUrls } from '#broker/base/split-urls'
+import { splitUrls } from '#broker/model/split-urls'
 import type { ConnectionInput } from '#contract/connections'
 import { AppError } from '#contract/errors'
 

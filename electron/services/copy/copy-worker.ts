@@ -1,6 +1,7 @@
 /** The entry point of the worker thread that plans and runs copies. */
-import { runWorker } from '#broker/cluster/run-worker'
-import { MAX_OUTAGE_MS } from '#broker/http/wait-out-outage'
+
+import { MAX_OUTAGE_MS } from '#broker/system/http/wait-out-outage'
+import { runWorker } from '#broker/system/threads/run-worker'
 import type { ImplementsArea } from '#contract/define'
 import { toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { Outage } from '../shared/cluster/outage.ts'

@@ -4,12 +4,12 @@
  */
 
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { MASK } from '#broker/base/mask'
-import { compileName } from '#broker/base/paths/field-rules'
-import { ValueView } from '#broker/base/paths/value-view'
-import { findEnvelope, readOperation } from '#broker/base/paths/wrappers'
-import type { JsonNode } from '#broker/serde/json-text/json-node'
-import { Masker } from '#broker/serde/masker'
+import type { JsonNode } from '#broker/data/json/json-node'
+import { compileName } from '#broker/data/masking/field-rules'
+import { Masker } from '#broker/data/masking/masker'
+import { ValueView } from '#broker/data/paths/value-view'
+import { findEnvelope, readOperation } from '#broker/data/paths/wrappers'
+import { MASK } from '#broker/data/text/mask'
 import type { CopyRule } from '#contract/copy'
 import type { MaskedFields } from '#contract/exact-copy'
 import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'

@@ -2,7 +2,7 @@
 import type { KafkaClient } from '#broker'
 import { countOf } from '#broker/base/count-of'
 import { MIB } from '#broker/base/units'
-import type { RecordView } from '#broker/wire/record'
+import type { RecordView } from '#broker/protocol/record'
 import { advice, type Caveat } from '#contract/caveat'
 import { type Choice, refusal } from '#contract/errors'
 import { allowChoice } from '#contract/write-plan'

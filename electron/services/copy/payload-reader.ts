@@ -1,9 +1,9 @@
 /** Decodes the keys and values of a source as the message browser does, and encodes changed text in the same way. */
 
 import type { RecordView } from '#broker'
-import type { PathOptions } from '#broker/base/paths/value-view'
-import { readText } from '#broker/serde/text-decoder'
-import { isVendorKey } from '#broker/serde/vendor-frame'
+import type { PathOptions } from '#broker/data/paths/value-view'
+import { readText } from '#broker/data/serde/text-decoder'
+import { isVendorKey } from '#broker/data/serde/vendor-frame'
 import { AppError } from '#contract/errors'
 import { AUTOMATIC_FORMATS, type PayloadFormat, type PayloadFormats } from '#contract/payload-formats'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'

@@ -2,8 +2,8 @@
 
 import { KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
+import { TimeLimitError, TimeLimiter } from '#broker/system/threads/time-limit'
 import type { CopyRule, CopySpec } from '#contract/copy'
 import { AppError, listChoices, refusal } from '#contract/errors'
 import type { MaskingRules } from '#contract/settings'

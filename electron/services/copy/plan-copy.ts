@@ -1,8 +1,8 @@
 /** Runs a copy on a sample without writing anything, and estimates the whole from it. */
 
 import { type OffsetRange, systemRuntime } from '#broker'
-import { openEnvelope } from '#broker/base/paths/wrappers'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
+import { openEnvelope } from '#broker/data/paths/wrappers'
 import { approximate, mergeCaveats } from '#contract/caveat'
 import type { CopyPlan, CopySpeed, FileLayout, SampleRecord, TopicTarget } from '#contract/copy'
 import { AppError, refusal } from '#contract/errors'

@@ -1,7 +1,8 @@
 /** Learns from the sample which places of a record repeat a value that the rules hide. */
-import { ValueView } from '#broker/base/paths/value-view'
+
 import { LONG_BYTES } from '#broker/base/units'
-import { readText } from '#broker/serde/text-decoder'
+import { ValueView } from '#broker/data/paths/value-view'
+import { readText } from '#broker/data/serde/text-decoder'
 import { hasWord } from '../shared/records/distinctive-text.ts'
 import { maskBeforeScripts } from './mask-before-scripts.ts'
 import type { PayloadReader } from './payload-reader.ts'

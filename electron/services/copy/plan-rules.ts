@@ -1,7 +1,7 @@
 /** Judges what the rules of a copy have done to its sample, and what stays readable. */
 
-import { ValueView } from '#broker/base/paths/value-view'
-import type { Masker } from '#broker/serde/masker'
+import type { Masker } from '#broker/data/masking/masker'
+import { ValueView } from '#broker/data/paths/value-view'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { CopyRule } from '#contract/copy'
 import { AppError, refusal } from '#contract/errors'

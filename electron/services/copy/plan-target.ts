@@ -1,7 +1,7 @@
 /** Decides how a copy writes to a topic, and finds what the user should know first. */
 
 import { type KafkaClient, type OffsetRange, systemRuntime } from '#broker'
-import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
+import type { RegistryEndpoint } from '#broker/client/registry/registry-client'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { CopyRule, TopicTarget } from '#contract/copy'
 import { type TopicConfigs, type WritePlan, withPartitioner } from '#contract/write-plan'

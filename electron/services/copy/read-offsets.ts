@@ -1,6 +1,6 @@
 import type { KafkaClient, OffsetRange } from '#broker'
 import { MIB } from '#broker/base/units'
-import type { RecordView } from '#broker/wire/record'
+import type { RecordView } from '#broker/protocol/record'
 import { readNewest } from '../shared/payloads/topic-sample.ts'
 import { OffsetSet, spanRanges } from './offset-set.ts'
 

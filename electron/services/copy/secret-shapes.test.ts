@@ -1,8 +1,8 @@
 /** A secret has one path, in whatever shape a producer writes it. `ValueView`, both maskers and the rules must agree on that. */
 import { expect, it } from 'vitest'
-import { ValueView } from '#broker/base/paths/value-view'
 import { SeededRandom } from '#broker/base/random'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
+import { ValueView } from '#broker/data/paths/value-view'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import type { CopyRule } from '#contract/copy'
 import { Pseudonyms } from './exact/pseudonyms.ts'

@@ -2,7 +2,7 @@
 import sax from 'sax'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import type { CopyRule } from '#contract/copy'
 import { DEFAULT_SETTINGS } from '#contract/settings'

@@ -9,7 +9,7 @@ import {
   recordBodySize,
   varintSize,
   writeRecord,
-} from '#broker/wire/record'
+} from '#broker/protocol/record'
 import { type Caveat } from '#contract/caveat'
 import type { CopyProgress } from '#contract/copy'
 import type { Choice } from '#contract/errors'

@@ -1,10 +1,10 @@
 /** The requests of a `SchemaMapper` to the target's registry. Each question is asked once. A failure is not kept. */
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { nullIfStatus } from '#broker/http/service-error'
-import { askVerdict } from '#broker/registry-client/ask-verdict'
-import type { RegistryClient } from '#broker/registry-client/registry-client'
-import { addVersion, lookUp, readVersion } from '#broker/registry-client/subject-versions'
-import type { RegisteredVersion, WholeSchema } from '#broker/registry-client/whole-schema'
+import { askVerdict } from '#broker/client/registry/ask-verdict'
+import type { RegistryClient } from '#broker/client/registry/registry-client'
+import { addVersion, lookUp, readVersion } from '#broker/client/registry/subject-versions'
+import type { RegisteredVersion, WholeSchema } from '#broker/client/registry/whole-schema'
+import { nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 

@@ -6,9 +6,9 @@
  * version. A registry that refuses or does not answer gives a caveat, and does not stop the copy.
  */
 import { describeError } from '#broker/base/logger'
-import { nullIfStatus } from '#broker/http/service-error'
-import { readVersion } from '#broker/registry-client/subject-versions'
-import { isVendorKey } from '#broker/serde/vendor-frame'
+import { readVersion } from '#broker/client/registry/subject-versions'
+import { isVendorKey } from '#broker/data/serde/vendor-frame'
+import { nullIfStatus } from '#broker/system/http/service-error'
 import { approximate, type Caveat } from '#contract/caveat'
 import type { SchemaMapping, TopicTarget } from '#contract/copy'
 import { AppError } from '#contract/errors'

@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
-import { findCoordinator } from '#broker/wire/generated/find-coordinator'
+import { findCoordinator } from '#broker/protocol/generated/find-coordinator'
 import { COPY_ID_PREFIX } from '#contract/copy'
 import type { TopicConfigs } from '#contract/write-plan'
 import {

@@ -4,7 +4,7 @@
  */
 import { type KafkaClient, systemRuntime } from '#broker'
 import type { SentBatch } from '#broker/client/producer/producer-types'
-import type { RecordView } from '#broker/wire/record'
+import type { RecordView } from '#broker/protocol/record'
 import { AppError } from '#contract/errors'
 import { NO_END, OffsetSet, readEndOffsets, spanRanges, toRanges } from './offset-set.ts'
 import { readOffsets } from './read-offsets.ts'

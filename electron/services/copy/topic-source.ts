@@ -9,7 +9,7 @@ import {
   pollRanges,
   systemRuntime,
 } from '#broker'
-import type { CompressionName } from '#broker/wire/compression/codec'
+import type { CompressionName } from '#broker/protocol/compression/codec'
 import { type Caveat } from '#contract/caveat'
 import type { CopyProgress, SelectedRecord, TopicSource } from '#contract/copy'
 import { AppError } from '#contract/errors'

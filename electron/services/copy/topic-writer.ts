@@ -10,7 +10,7 @@ import {
 } from '#broker'
 import { RefusedRecordError } from '#broker/client/producer/produce-response'
 import type { SentBatch } from '#broker/client/producer/producer-types'
-import type { CompressionName } from '#broker/wire/compression/codec'
+import type { CompressionName } from '#broker/protocol/compression/codec'
 import { COPY_ID_PREFIX } from '#contract/copy'
 import type { TopicConfigs } from '#contract/write-plan'
 import { asSentence } from '../shared/runtime/sentence.ts'

@@ -1,6 +1,6 @@
 /** Finds out whether the decoded text of a key or value shows all of its bytes. */
 
-import { readContainerHeader } from '#broker/serde/avro/avro-container'
+import { readContainerHeader } from '#broker/data/serde/avro/avro-container'
 import { NO_FIELD_LABELS } from '#contract/exact-copy'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'

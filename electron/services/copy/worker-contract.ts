@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import { COMPRESSION_NAMES } from '#broker/wire/compression/codec'
+import { COMPRESSION_NAMES } from '#broker/protocol/compression/codec'
 import { Caveats } from '#contract/caveat'
 import {
   type CopyPlan,

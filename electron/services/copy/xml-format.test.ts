@@ -1,8 +1,8 @@
 /** The format XML against a generator that knows the fields of its documents, and writes them in any of XML's spellings. */
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { rewriteXml, xmlCodec } from '#broker/serde/formats/xml'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
+import { rewriteXml, xmlCodec } from '#broker/data/serde/formats/xml'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import type { CopyRule } from '#contract/copy'
 import { indentXml } from '#contract/logic/records/xml-text'

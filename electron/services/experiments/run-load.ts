@@ -2,7 +2,7 @@
 import { type KafkaClient, KafkaError, startCluster, systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 import { SECOND_MS } from '#broker/base/units'
-import { metadata as metadataApi } from '#broker/wire/generated/metadata'
+import { metadata as metadataApi } from '#broker/protocol/generated/metadata'
 import type { Experiment, Load, RunResult } from '#contract/experiments'
 import { countRecords, findOutages } from './count-records.ts'
 import { FAULTS, heal } from './faults.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Application } from '#broker/applications/model/application'
+import type { Application } from '#broker/model/applications/application'
 import type { GroupTraffic } from '../shared/cluster/traffic.ts'
 import { buildMap, type FlowFacts } from './build-map.ts'
 

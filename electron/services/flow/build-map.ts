@@ -1,6 +1,6 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
 
-import type { Application } from '#broker/applications/model/application'
+import type { Application } from '#broker/model/applications/application'
 import { COPY_ID_PREFIX } from '#contract/copy'
 import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/flow'
 import type { GroupDetail } from '#contract/groups'

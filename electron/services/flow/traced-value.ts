@@ -3,9 +3,9 @@
  * the matches that are chance: `order-104` is not in `order-1042`, and the order 5 is not every quantity of 5.
  */
 
-import { showsMask } from '#broker/base/mask'
-import { ValueView } from '#broker/base/paths/value-view'
-import { openEnvelope } from '#broker/base/paths/wrappers'
+import { ValueView } from '#broker/data/paths/value-view'
+import { openEnvelope } from '#broker/data/paths/wrappers'
+import { showsMask } from '#broker/data/text/mask'
 import type { TracedRecord } from '#contract/flow'
 import { pathText } from '#contract/logic/filter/condition'
 import { buildEscapedTextPattern } from '#contract/logic/filter/escaped-text'

@@ -2,9 +2,9 @@
 
 import { KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
 import { describeKafkaLack } from '#broker/client/abilities'
+import { formatNames } from '#broker/data/text/format-names'
 import { advice, type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/health'
 import { REASSIGNMENT_ID } from '#contract/logic/health/attention'

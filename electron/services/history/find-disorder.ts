@@ -5,7 +5,7 @@
 
 import { KafkaError, type TopicPartition } from '#broker'
 import { KIB } from '#broker/base/units'
-import { MAX_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { MAX_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
 import { LOOKUP_TIMEOUT_MS } from '../shared/offsets/offsets-at-times.ts'

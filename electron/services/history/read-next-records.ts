@@ -2,7 +2,7 @@
 
 import { KafkaError, type RecordSource, type TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
-import { EARLIEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { EARLIEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
 import { readOffsets } from '../shared/offsets/read-offsets.ts'

@@ -2,7 +2,7 @@
 
 import type { KafkaClient, TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
-import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { type Caveat } from '#contract/caveat'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#contract/logic/health/lag'

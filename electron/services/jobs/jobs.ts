@@ -1,8 +1,8 @@
 /** Runs jobs (long-running tasks), reports their progress, and writes each finished job to the activity log. */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
-import { Listeners } from '#broker/base/listeners'
 import { describeError } from '#broker/base/logger'
+import { Listeners } from '#broker/model/listeners'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Job, JobProgress } from '#contract/jobs'

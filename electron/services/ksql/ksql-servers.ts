@@ -2,7 +2,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import os from 'node:os'
 import { type KsqlOptions, startKsql } from '#broker'
-import type { HttpEndpoint } from '#broker/http/http-client'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, fromAssistantId } from '#contract/values'

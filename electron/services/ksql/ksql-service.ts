@@ -1,8 +1,8 @@
 /** The `ksql` service: a client of the routes in `broker/ecosystem/ksql/server/editor-routes.ts`, and of the remote engines. */
 
-import { MASK } from '#broker/base/mask'
-import { quoteForeign } from '#broker/base/quoted-text'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
+import { MASK } from '#broker/data/text/mask'
+import { quoteForeign } from '#broker/data/text/quoted-text'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { KsqlEvent, type KsqlProblem, ksql } from '#contract/ksql'

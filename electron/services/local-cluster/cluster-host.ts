@@ -14,13 +14,13 @@ import {
   type KafkaRelease,
   type LocalCluster,
 } from '#broker'
-import { Listeners } from '#broker/base/listeners'
 import { describeError } from '#broker/base/logger'
 import { raceAbort } from '#broker/base/race-abort'
 import { SECOND_MS } from '#broker/base/units'
-import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
+import type { RegistryEndpoint } from '#broker/client/registry/registry-client'
 import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
-import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
+import { Listeners } from '#broker/model/listeners'
+import { basicAuthorization, type HttpEndpoint } from '#broker/system/http/http-client'
 import { AppError } from '#contract/errors'
 import type { PortClash, PortOwner } from '#contract/local-cluster'
 import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'

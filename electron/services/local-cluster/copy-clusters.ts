@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import { NEWEST_RELEASE } from '#broker'
 import { describeError } from '#broker/base/logger'
-import type { CopyFile } from '#broker/node/loupe-file/copy-file'
+import type { CopyFile } from '#broker/server/loupe-file/copy-file'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
@@ -104,7 +104,7 @@ export function createCopyClusters(
 
 /** The code is loaded on demand, because every command starts the services. */
 async function open(path: string, options?: { readonly checksBlocks: boolean }): Promise<CopyFile> {
-  const { openCopyFile } = await import('#broker/node/loupe-file/copy-file')
+  const { openCopyFile } = await import('#broker/server/loupe-file/copy-file')
   return openCopyFile(path, options).catch((cause: unknown) => {
     throw new AppError('invalid-input', describeError(cause), { cause })
   })

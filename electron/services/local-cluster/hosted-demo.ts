@@ -1,8 +1,8 @@
 /** Runs the demo data generator while it is enabled and its local cluster runs. */
 import type { LocalCluster } from '#broker'
-import { forgetClients } from '#broker/applications/control/create-lab'
 import { describeError } from '#broker/base/logger'
 import { labOf } from '#broker/launch/labs'
+import { forgetClients } from '#broker/server/applications/control/create-lab'
 import { AppError } from '#contract/errors'
 import type { DemoPreview, DemoService } from '#contract/local-cluster'
 import { isDemoClient } from '#contract/logic/demo-shop'

@@ -6,11 +6,11 @@
  * next start. The exception is the brokers of `local`, whose supervisor moves them for good (`portsToTry`).
  */
 import type { ClusterServices, LocalCluster } from '#broker'
-import { additionalClientListeners, withListenerPorts } from '#broker/cluster/node-security'
 import { CONTAINER_LISTENER } from '#broker/launch/container-access'
 import type { DeploymentAccess } from '#broker/launch/deployment'
 import { SERVICE_NAMES } from '#broker/launch/start-services'
-import { isPortFree, portsToTry } from '#broker/ports/free-ports'
+import { additionalClientListeners, withListenerPorts } from '#broker/server/cluster/node-security'
+import { isPortFree, portsToTry } from '#broker/system/ports/free-ports'
 import type { ClusterStateStore } from '../../store/cluster-state.ts'
 
 export interface KeptPortsOptions {

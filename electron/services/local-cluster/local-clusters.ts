@@ -7,8 +7,8 @@
 import { randomBytes } from 'node:crypto'
 import { findPortRange, type KafkaClient, labOf } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { Listeners } from '#broker/base/listeners'
 import { describeError, type Logger } from '#broker/base/logger'
+import { Listeners } from '#broker/model/listeners'
 import { AppError } from '#contract/errors'
 import {
   type LocalClusterSettings,

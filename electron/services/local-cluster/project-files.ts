@@ -1,7 +1,7 @@
 /** A local cluster that follows the files of a project. The readers load only for such a cluster. */
 import { type ContainerOptions, KAFKA_RELEASES, NEWEST_RELEASE, NodeStartError } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { isPortInUse } from '#broker/ports/claim-port'
+import { isPortInUse } from '#broker/system/ports/claim-port'
 import { AppError } from '#contract/errors'
 import type { LocalClusterSettings, Project } from '#contract/local-cluster'
 import type { DeploymentSource } from '../shared/compose-files/read-deployment.ts'

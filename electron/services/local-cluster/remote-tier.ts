@@ -5,12 +5,12 @@ import os from 'node:os'
 import path from 'node:path'
 import { type LocalCluster, systemRuntime } from '#broker'
 import { REMOTE_STORAGE_FOLDER } from '#broker/base/object-store'
-import { checkStoredLogs } from '#broker/log/remote/check-stored-logs'
-import { FolderStore } from '#broker/log/remote/folder-store'
-import { MountGuard } from '#broker/log/remote/mount-guard'
-import { RemoteStore } from '#broker/log/remote/remote-store'
-import { readStoredTopicIds } from '#broker/metadata/read-stored-topic-ids'
-import { createNodeDisk } from '#broker/node/system/node-disk'
+import { checkStoredLogs } from '#broker/server/log/remote/check-stored-logs'
+import { FolderStore } from '#broker/server/log/remote/folder-store'
+import { MountGuard } from '#broker/server/log/remote/mount-guard'
+import { RemoteStore } from '#broker/server/log/remote/remote-store'
+import { readStoredTopicIds } from '#broker/server/metadata/read-stored-topic-ids'
+import { createNodeDisk } from '#broker/system/runtime/node-disk'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/text/format-number'
@@ -146,7 +146,7 @@ function openStore(
       const root = tier.type === 'folder' ? tier.folder : path.join(dataDirectory, REMOTE_STORAGE_FOLDER)
       return new FolderStore({ ...systemRuntime, disk: createNodeDisk() }, root, 0)
     }
-    const { S3Store } = await import('#broker/log/remote/s3-store')
+    const { S3Store } = await import('#broker/server/log/remote/s3-store')
     const { bucket: name, endpoint: url, region, accessKeyId } = tier
     return new S3Store(systemRuntime, { name, url, region, accessKeyId, secretAccessKey: secret })
   }

@@ -1,5 +1,5 @@
 /** Both ends of the calls to the lab of a cluster that `loupe cluster` runs. */
-import type { ApplicationLab } from '#broker/applications/model/application-lab'
+import type { ApplicationLab } from '#broker/model/applications/application-lab'
 import { AppError } from '#contract/errors'
 import type { ReachableLab } from '../shared/cluster/reachable-lab.ts'
 import { withFaultErrors } from '../shared/cluster/with-fault-errors.ts'

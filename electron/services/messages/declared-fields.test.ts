@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { listDeclaredFields } from './declared-fields.ts'
 
 function describe(type: 'AVRO' | 'PROTOBUF' | 'JSON', schema: unknown) {

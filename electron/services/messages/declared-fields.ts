@@ -1,8 +1,9 @@
 /** Lists the fields of a schema with their types, for the columns of the records table. */
-import { TYPE_PHRASES } from '#broker/base/fixed-phrases'
-import { followPointer } from '#broker/serde/json-text/exact-json'
-import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
-import type { TextSchema } from '#broker/serde/text-schema'
+
+import { followPointer } from '#broker/data/serde/json-text/exact-json'
+import type { SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
+import type { TextSchema } from '#broker/data/serde/text-schema'
+import { TYPE_PHRASES } from '#broker/model/fixed-phrases'
 import type { DeclaredField } from '#contract/declared-field'
 import { MAX_FIELD_COLUMNS } from '#contract/views'
 
@@ -26,7 +27,7 @@ export async function listFieldsOfMessage(
   const hasNames = (fields: readonly DeclaredField[]) =>
     names.every((name) => fields.some(({ path }) => path[0] === name))
   for (const message of hasNames(firstFields) ? [] : codec.messageNames.slice(1, MAX_TRIED_MESSAGES)) {
-    const { openSchemaCodec } = await import('#broker/serde/open-schema-codec') // plain text needs no codecs
+    const { openSchemaCodec } = await import('#broker/data/serde/open-schema-codec') // plain text needs no codecs
     const fields = listDeclaredFields(openSchemaCodec(schema, { message }).describeText())
     if (hasNames(fields)) return fields
   }

@@ -5,7 +5,7 @@
  */
 import { KafkaError, type PartitionReader } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { ScanInput } from '#contract/messages'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'

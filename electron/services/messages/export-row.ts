@@ -1,6 +1,6 @@
 /** A row of an export: a record with its complete payloads. */
 import type { BatchHeader, RecordView } from '#broker'
-import { isJson } from '#broker/serde/text-decoder'
+import { isJson } from '#broker/data/serde/text-decoder'
 import type { TextRecord } from '#contract/logic/records/record-text'
 import type { PayloadPreview, RecordPreview } from '#contract/messages'
 import type { PayloadFormat } from '#contract/payload-formats'

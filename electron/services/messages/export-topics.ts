@@ -2,7 +2,7 @@
 
 import { open, rm } from 'node:fs/promises'
 import type { z } from 'zod'
-import { rename } from '#broker/files/held-files'
+import { rename } from '#broker/system/files/held-files'
 import type { Caveat } from '#contract/caveat'
 import { listChoices } from '#contract/errors'
 import {

@@ -4,8 +4,8 @@
  * records into a bucket although they are older, the histogram comes from samples instead (`histogram-samples.ts`).
  */
 import type { Clock } from '#broker/base/clock'
-import { formatNames } from '#broker/base/format-names'
-import { MAX_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { formatNames } from '#broker/data/text/format-names'
+import { MAX_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { type Caveat, incomplete } from '#contract/caveat'
 import type { Histogram } from '#contract/histogram'
 import type { HistogramInput, ScanInput } from '#contract/messages'

@@ -4,10 +4,10 @@
  */
 
 import type { RecordView } from '#broker'
-import { findJsonPathAtPosition, findJsonRoot, readJsonScalar } from '#broker/base/paths/json-outline'
-import { ValueView } from '#broker/base/paths/value-view'
-import { openEnvelope } from '#broker/base/paths/wrappers'
-import type { MaskContext, Masker } from '#broker/serde/masker'
+import type { MaskContext, Masker } from '#broker/data/masking/masker'
+import { findJsonPathAtPosition, findJsonRoot, readJsonScalar } from '#broker/data/paths/json-outline'
+import { ValueView } from '#broker/data/paths/value-view'
+import { openEnvelope } from '#broker/data/paths/wrappers'
 import { pathText } from '#contract/logic/filter/condition'
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
 import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'

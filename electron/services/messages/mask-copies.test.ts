@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { MASK } from '#broker/base/mask'
+import { MASK } from '#broker/data/text/mask'
 import type { ExportRow } from './export-row.ts'
 import { createCopyMasker } from './mask-copies.ts'
 

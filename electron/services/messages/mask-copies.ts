@@ -1,9 +1,9 @@
 /** Masks the other places in which a record repeats a value that masking has hidden. A file of several topics needs that. */
 
-import { MASK } from '#broker/base/mask'
-import { jsonStringsOr } from '#broker/base/paths/json-tokens'
-import { ValueView } from '#broker/base/paths/value-view'
-import { isJson } from '#broker/serde/text-decoder'
+import { jsonStringsOr } from '#broker/data/paths/json-tokens'
+import { ValueView } from '#broker/data/paths/value-view'
+import { isJson } from '#broker/data/serde/text-decoder'
+import { MASK } from '#broker/data/text/mask'
 import type { TextPayload } from '#contract/logic/records/record-text'
 import {
   createWordFinder,

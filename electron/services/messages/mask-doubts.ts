@@ -2,9 +2,10 @@
  * Says whether masking can have changed the answer of an assistant's search. It looks only at where a record has masks, never at
  * what they hide, or a search could guess the hidden values.
  */
-import { MASK, showsMask } from '#broker/base/mask'
-import { ValueView } from '#broker/base/paths/value-view'
-import { WRAPPER_NAMES } from '#broker/base/paths/wrappers'
+
+import { ValueView } from '#broker/data/paths/value-view'
+import { WRAPPER_NAMES } from '#broker/data/paths/wrappers'
+import { MASK, showsMask } from '#broker/data/text/mask'
 import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
 import type { ScanInput } from '#contract/messages'
 import type { RecordFilter } from '#contract/record-filter'

@@ -4,8 +4,8 @@
  */
 
 import type { RecordView } from '#broker'
-import { MASK } from '#broker/base/mask'
-import type { MaskContext, Masker } from '#broker/serde/masker'
+import type { MaskContext, Masker } from '#broker/data/masking/masker'
+import { MASK } from '#broker/data/text/mask'
 import type { Payload, PayloadPreview, RecordPreview } from '#contract/messages'
 import { findDecoded, showsNumberKey } from '../shared/records/masked-view.ts'
 import { type ExportRow, isExportRow } from './export-row.ts'

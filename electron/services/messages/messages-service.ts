@@ -2,8 +2,8 @@
 
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
-import { formatNames } from '#broker/base/format-names'
 import type { Random } from '#broker/base/random'
+import { formatNames } from '#broker/data/text/format-names'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'

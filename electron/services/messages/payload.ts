@@ -1,6 +1,6 @@
 /** Converts record keys and values for display, and classifies each as null, empty, JSON, text or binary. */
 
-import { decodeTextPrefix, isJson, readText } from '#broker/serde/text-decoder'
+import { decodeTextPrefix, isJson, readText } from '#broker/data/serde/text-decoder'
 import {
   type Payload,
   type PayloadPreview,

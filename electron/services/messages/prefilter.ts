@@ -7,11 +7,11 @@
  */
 import type { MessagePort } from 'node:worker_threads'
 import { LONG_BYTES } from '#broker/base/units'
-import type { SchemaText } from '#broker/serde/schema-codec'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import type { RecordView } from '#broker/wire/record'
-import { splitBatches } from '#broker/wire/record-batch'
-import { BatchRecordReader } from '#broker/wire/record-batch-records'
+import type { SchemaText } from '#broker/data/serde/schema-codec'
+import type { RecordView } from '#broker/protocol/record'
+import { splitBatches } from '#broker/protocol/record-batch'
+import { BatchRecordReader } from '#broker/protocol/record-batch-records'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import type { ScanInput } from '#contract/messages'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoder } from '../shared/payloads/schema-decoders.ts'
@@ -40,7 +40,7 @@ export type PrefilterAnswer = ReadonlySet<number> | null
 
 /** Answers each request on the port, in their order. */
 export async function servePrefilter(job: PrefilterJob, port: MessagePort): Promise<void> {
-  const codecs = job.hasRegistry ? await import('#broker/serde/vendor-codec') : null
+  const codecs = job.hasRegistry ? await import('#broker/data/serde/vendor-codec') : null
   const decoders = new Map<SchemaIdOrGuid, SchemaDecoder>()
   // Whatever looks like an id of any registry counts as one, so a payload is either decoded as in the scan, or not at all.
   const schemas = codecs && { find: (key: SchemaIdOrGuid) => decoders.get(key), serves: () => true }

@@ -1,11 +1,11 @@
 /** Reads the complete key and value of one record for the record inspector panel. */
 
-import { parseSubject } from '#broker/registry-client/subject-name'
-import type { Masker } from '#broker/serde/masker'
-import { PayloadError } from '#broker/serde/payload-error'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { isVendorKey } from '#broker/serde/vendor-frame'
-import type { RecordView } from '#broker/wire/record'
+import { parseSubject } from '#broker/client/registry/subject-name'
+import type { Masker } from '#broker/data/masking/masker'
+import { PayloadError } from '#broker/data/payload-error'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { isVendorKey } from '#broker/data/serde/vendor-frame'
+import type { RecordView } from '#broker/protocol/record'
 import { incomplete } from '#contract/caveat'
 import { looksLikeXml } from '#contract/logic/records/xml-text'
 import {

@@ -4,7 +4,7 @@ import { type FoundRecord, type KafkaClient, type RecordAddress, readRecord } fr
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson } from '#broker/base/int64'
 import type { Random } from '#broker/base/random'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { toTopicsScan } from '#contract/logic/records/scan-topics'

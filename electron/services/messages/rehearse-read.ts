@@ -1,6 +1,6 @@
 import { assert } from '#broker/base/assert'
-import { isCrcValid, readBatchHeader } from '#broker/wire/record-batch'
-import { encodeBatch, forEachRecord } from '#broker/wire/record-batch-records'
+import { isCrcValid, readBatchHeader } from '#broker/protocol/record-batch'
+import { encodeBatch, forEachRecord } from '#broker/protocol/record-batch-records'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { toRecordRow } from './record-rows.ts'
 

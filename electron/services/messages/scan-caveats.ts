@@ -2,7 +2,7 @@
 
 import { TopicReplacedError } from '#broker'
 import { countOf } from '#broker/base/count-of'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { advice, approximate, type Caveat, incomplete } from '#contract/caveat'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import type { ScanEvent, ScanInput } from '#contract/messages'

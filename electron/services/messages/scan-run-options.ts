@@ -1,6 +1,6 @@
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
-import type { Masker } from '#broker/serde/masker'
+import type { Masker } from '#broker/data/masking/masker'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import type { AheadSource } from '../shared/fetching/long-read-source.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'

@@ -1,9 +1,9 @@
 /** Tests that scans and exports report the records that they could not decode. */
 import { expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
-import { encodeBatch } from '#broker/wire/record-batch-records'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import { encodeBatch } from '#broker/protocol/record-batch-records'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import type { ScanEvent, ScanInput } from '#contract/messages'
 import type { RecordFilter } from '#contract/record-filter'
 import { createFakeClient, DEFAULT_SCAN_INPUT } from '../../testing/scan-fixture.ts'

@@ -16,7 +16,7 @@ import {
 import { delay } from '#broker/base/clock'
 import { isKafkaError, MISSING_TOPIC_ERRORS } from '#broker/client/failures'
 import type { Divergence } from '#broker/client/records/log-marks'
-import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { AppError } from '#contract/errors'
 import { shouldWaitFor } from '../shared/cluster/outage.ts'
 import { type PlannedRange, planRecoveredPartition, type ScanPlan } from '../shared/records/scan-ranges.ts'

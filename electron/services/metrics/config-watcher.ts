@@ -3,7 +3,7 @@
  * DescribeConfigs and compares the results.
  */
 import { getDynamicConfigs, type KafkaClient } from '#broker'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import type { Metadata, UntimedEvent } from './admin-samples.ts'
 
 /** Maximum number of brokers and topics per check. The next check continues with the rest. */

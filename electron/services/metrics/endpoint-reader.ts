@@ -1,4 +1,4 @@
-import type { HttpEndpoint } from '#broker/http/http-client'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
 import type { MBeanSource } from '#contract/metric-catalog'
 import type { MetricsEndpoint } from '#contract/metrics'
 import type { Sample } from './sample.ts'

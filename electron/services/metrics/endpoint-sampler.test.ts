@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
-import { openHttpServer } from '#broker/http/http-server'
+import { openHttpServer } from '#broker/system/http/http-server'
 import { EndpointSampler } from './endpoint-sampler.ts'
 
 it('does not wait for a slow exporter, asks it once at a time, and keeps its last values', async () => {

@@ -1,6 +1,6 @@
 /**
  * The names that jmx_exporter gives to one series, depending on its version and its rules. Loupe reads all of them, and
- * its exported queries select all of them. The usual name is that of `broker/metrics/prometheus.ts`.
+ * its exported queries select all of them. The usual name is that of `broker/server/metrics/prometheus.ts`.
  */
 
 /** Pairs of a part of the usual name, and of another name. Both have the same labels. */

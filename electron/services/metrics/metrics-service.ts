@@ -1,6 +1,6 @@
 /** The `metrics` service: stored series, events, alerts, endpoints and the MBean browser. */
 
-import { basicAuthorization } from '#broker/http/http-client'
+import { basicAuthorization } from '#broker/system/http/http-client'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { matchesFilter } from '#contract/logic/text/list-filter'

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
-import { openHttpServer } from '#broker/http/http-server'
+import { openHttpServer } from '#broker/system/http/http-server'
 import { createEndpointReader, mbeanSourcesFor, toScrape } from './scrape.ts'
 
 it('reads the series whose names depend on the version and the rules of jmx_exporter', async () => {

@@ -6,8 +6,8 @@ import {
   type Properties,
   parseObjectName,
   unescapeQuoted,
-} from '#broker/metrics/object-name'
-import { type PrometheusSeries, prometheusSeriesOf } from '#broker/metrics/prometheus'
+} from '#broker/server/metrics/object-name'
+import { type PrometheusSeries, prometheusSeriesOf } from '#broker/server/metrics/prometheus'
 import { AppError } from '#contract/errors'
 import type { MBeanSource } from '#contract/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'

@@ -1,9 +1,9 @@
 /** Writes a connection as the properties of a Java client, for the config of a connector. */
 import type { ClientAccess } from '#broker'
-import type { HttpEndpoint } from '#broker/http/http-client'
-import type { OauthClientSettings } from '#broker/http/token-source'
-import type { OauthLogin } from '#broker/net/oauth-token'
-import { toConfluentUrl } from '#broker/registry-client/apicurio-url'
+import type { OauthLogin } from '#broker/client/connection/oauth-token'
+import { toConfluentUrl } from '#broker/client/registry/apicurio-url'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
+import type { OauthClientSettings } from '#broker/system/http/token-source'
 import type { ConnectorConfig } from '#contract/connect'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 

@@ -2,7 +2,7 @@
 
 import { systemRuntime, type TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
-import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { ServerFinding } from '#contract/connect'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import type { MirrorView } from './mirror-view.ts'

@@ -2,10 +2,10 @@
 
 import { z } from 'zod'
 import { type Clock, delay } from '#broker/base/clock'
-import { MIRROR_GAP_PHRASES } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import { toSiblingConfig } from '#broker/ecosystem/connect/index'
+import { MIRROR_GAP_PHRASES } from '#broker/model/fixed-phrases'
 import type { AppServices } from '#contract'
 import { advice, incomplete, mergeCaveats } from '#contract/caveat'
 import { type ClusterChange, getConfirmationText } from '#contract/changes'

@@ -1,5 +1,5 @@
 /** The entry point of the worker thread that reads both sides of mirrors. It writes nothing. */
-import { runWorker } from '#broker/cluster/run-worker'
+import { runWorker } from '#broker/system/threads/run-worker'
 import type { ImplementsArea } from '#contract/define'
 import { toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { servePort } from '../shared/runtime/serve-port.ts'

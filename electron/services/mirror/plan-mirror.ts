@@ -1,7 +1,7 @@
 /** Turns the form of a mirror into three connector configs, and finds what speaks against them. */
 
-import { parseProperties } from '#broker/base/java-properties'
 import { describeError } from '#broker/base/logger'
+import { parseProperties } from '#broker/data/text/java-properties'
 import {
   checkSharedTopic,
   explainIdleGroupSync,

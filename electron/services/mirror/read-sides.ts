@@ -10,7 +10,7 @@ import {
 import { partitionKey } from '#broker/base/partition-key'
 import { SeededRandom } from '#broker/base/random'
 import type { Isolation } from '#broker/client/index'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'

@@ -3,7 +3,7 @@
  * job.
  */
 import { type Clock, delay } from '#broker/base/clock'
-import { Listeners } from '#broker/base/listeners'
+import { Listeners } from '#broker/model/listeners'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'

@@ -1,4 +1,4 @@
-import { InvalidSchemaError } from '#broker/serde/schema-source'
+import { InvalidSchemaError } from '#broker/data/serde/schema-source'
 import { AppError } from '#contract/errors'
 import { checkSchemaFiles } from '#contract/logic/records/schema-files'
 import type { SchemaFiles } from '#contract/proto-schema'

@@ -3,11 +3,11 @@
 import { type BatchRecord, BatchSendError, type Producer } from '#broker'
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { int64FromJson } from '#broker/base/int64'
-import { MASK } from '#broker/base/mask'
 import { raceAbort } from '#broker/base/race-abort'
 import { KIB } from '#broker/base/units'
 import { ValuePacker } from '#broker/client/producer/value-packer'
-import { isJson } from '#broker/serde/text-decoder'
+import { isJson } from '#broker/data/serde/text-decoder'
+import { MASK } from '#broker/data/text/mask'
 import { AppError } from '#contract/errors'
 import {
   type BatchInput,

@@ -1,6 +1,6 @@
 /** Writes a record as a `curl` command for v3 of a REST proxy. */
 import { isUtf8 } from 'node:buffer'
-import { compactJson } from '#broker/serde/json-text/exact-json'
+import { compactJson } from '#broker/data/serde/json-text/exact-json'
 import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import type { PayloadInput, ProduceInput } from '#contract/producing'

@@ -2,7 +2,7 @@
 import type { KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
 import type { Int64 } from '#broker/base/int64'
-import { findEnvelope } from '#broker/base/paths/wrappers'
+import { findEnvelope } from '#broker/data/paths/wrappers'
 import { advice, type Caveat } from '#contract/caveat'
 import type { PayloadInput } from '#contract/producing'
 import { withPartitioner } from '#contract/write-plan'

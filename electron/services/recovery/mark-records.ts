@@ -2,7 +2,7 @@
  * Marks the records that do not decode, or that differ from their neighbours. The group has processed the records before its
  * commit, so they are the better model: what one of them has is no difference, and all later records may be broken.
  */
-import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/base/paths/json-outline'
+import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/data/paths/json-outline'
 import type { PayloadPreview } from '#contract/messages'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 

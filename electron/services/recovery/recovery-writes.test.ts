@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Application } from '#broker/applications/model/application'
+import type { Application } from '#broker/model/applications/application'
 import { ConnectionId } from '#contract/values'
 import { RecoveryWrites } from './recovery-writes.ts'
 

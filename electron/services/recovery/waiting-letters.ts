@@ -1,5 +1,5 @@
 /** Finds the letters that some keys can concern, so that a check costs as much as the new records, and not as all letters. */
-import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import type { KeyIdentities } from '../shared/payloads/key-identity.ts'
 
 /** So many keys are decoded before other work gets its turn. */

@@ -1,9 +1,9 @@
 import protobuf from 'protobufjs'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import type { SchemaText } from '#broker/data/serde/schema-codec'
 import { schemaFormats } from '#broker/ecosystem/registry/index'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import type { SchemaText } from '#broker/serde/schema-codec'
 import { listSeeds } from '#broker/testing/case-counts'
 import { ImpactCounter } from './draft-impact.ts'
 

@@ -3,10 +3,10 @@
  * filled with a default, missing or misread.
  */
 
-import { type JsonValue, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import { PayloadError } from '#broker/serde/payload-error'
-import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
+import { PayloadError } from '#broker/data/payload-error'
+import { type JsonValue, parseExactJson, stringifyExactly } from '#broker/data/serde/json-text/exact-json'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import type { SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
 import type { DraftImpact, FieldChange } from '#contract/schemas'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { type ChangedField, changesValue } from './fields/changes-value.ts'

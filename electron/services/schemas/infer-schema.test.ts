@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { parseJsonNode } from '#broker/data/json/json-node'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { schemaFormats } from '#broker/ecosystem/registry/formats/schema-formats'
-import { parseJsonNode } from '#broker/serde/json-text/json-node'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { listFields } from './fields/compare-fields.ts'
 import { inferSchemaText } from './infer-schema.ts'
 

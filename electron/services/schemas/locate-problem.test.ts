@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { InvalidSchemaError } from '#broker/serde/schema-source'
+import { InvalidSchemaError } from '#broker/data/serde/schema-source'
 import { describeSchemaError } from './locate-problem.ts'
 
 it('locates an error in a schema with comments and a byte order mark', () => {

@@ -1,9 +1,9 @@
 /** Maps compatibility and syntax errors to positions in the text of a draft (the schema that the user is editing). */
 
+import { getJsonProperty, type JsonNode, positionAt } from '#broker/data/json/json-node'
+import { PayloadError } from '#broker/data/payload-error'
+import { InvalidSchemaError } from '#broker/data/serde/schema-source'
 import type { VersionProblem } from '#broker/ecosystem/registry/index'
-import { getJsonProperty, type JsonNode, positionAt } from '#broker/serde/json-text/json-node'
-import { PayloadError } from '#broker/serde/payload-error'
-import { InvalidSchemaError } from '#broker/serde/schema-source'
 import type { SchemaType, TextPosition } from '#contract/schemas'
 import { nameOf, parseJsonText, splitJsonPointer } from './json-text.ts'
 import { findDeclarationOffset } from './protobuf-declarations.ts'

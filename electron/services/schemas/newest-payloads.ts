@@ -4,7 +4,7 @@ import { type KafkaClient, type PartitionReader, planRanges, pollRanges, type Re
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
 import { MIB } from '#broker/base/units'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import { AppError } from '#contract/errors'
 import { findSchemaPayload, type PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'

@@ -1,7 +1,8 @@
 /** Parses schemas with the rules of the built-in registry. */
+
+import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-name'
+import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde/schema-source'
 import { type ParsedSchema, schemaFormats } from '#broker/ecosystem/registry/index'
-import { DEFAULT_CONTEXT, parseSubject } from '#broker/registry-client/subject-name'
-import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { SchemaReference, SchemaText } from '#contract/schemas'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'

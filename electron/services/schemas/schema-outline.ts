@@ -1,9 +1,9 @@
 /** Finds the names that a schema declares and imports. It works without the imports, so it cannot use the parser of the registry. */
 import path from 'node:path'
+import { getJsonProperty } from '#broker/data/json/json-node'
+import { namespaceOf, toFullName } from '#broker/data/serde/avro/parse-avro'
+import { blankComments, sortedJson, toJsonValue } from '#broker/data/serde/json-text/exact-json'
 import { walkAvroNames } from '#broker/ecosystem/registry/index'
-import { namespaceOf, toFullName } from '#broker/serde/avro/parse-avro'
-import { blankComments, sortedJson, toJsonValue } from '#broker/serde/json-text/exact-json'
-import { getJsonProperty } from '#broker/serde/json-text/json-node'
 import type { SchemaText } from '#contract/schemas'
 import { tryParseJsonText } from './locate-problem.ts'
 

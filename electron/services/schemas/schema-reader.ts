@@ -3,17 +3,17 @@
 import { distance as editDistance } from 'fastest-levenshtein'
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
-import { askVerdict } from '#broker/registry-client/ask-verdict'
-import { listSchemas } from '#broker/registry-client/list-schemas'
-import { listSubjects } from '#broker/registry-client/list-subjects'
+import { askVerdict } from '#broker/client/registry/ask-verdict'
+import { listSchemas } from '#broker/client/registry/list-schemas'
+import { listSubjects } from '#broker/client/registry/list-subjects'
 import {
   DEFAULT_CONTEXT,
   findUrlContext,
   parseSubject,
   qualifyReferences,
   qualifySubject,
-} from '#broker/registry-client/subject-name'
-import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
+} from '#broker/client/registry/subject-name'
+import type { RegisteredVersion } from '#broker/client/registry/whole-schema'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'

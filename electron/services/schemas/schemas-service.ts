@@ -3,9 +3,9 @@
  * the app.
  */
 
-import { ServiceError } from '#broker/http/service-error'
-import { findSubject } from '#broker/registry-client/find-subject'
-import { listSubjects } from '#broker/registry-client/list-subjects'
+import { findSubject } from '#broker/client/registry/find-subject'
+import { listSubjects } from '#broker/client/registry/list-subjects'
+import { ServiceError } from '#broker/system/http/service-error'
 import type { AppServices } from '#contract'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'

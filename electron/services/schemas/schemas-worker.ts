@@ -1,5 +1,5 @@
 /** The `schema-reader` thread. */
-import { runWorker } from '#broker/cluster/run-worker'
+import { runWorker } from '#broker/system/threads/run-worker'
 import { ClientCache } from '../shared/cluster/client-cache.ts'
 import { servePort } from '../shared/runtime/serve-port.ts'
 import { createSchemaReader } from './schema-reader.ts'

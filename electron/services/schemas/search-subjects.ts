@@ -1,6 +1,6 @@
 /** Finds subjects by the names of their fields, or by a schema id. */
 import { z } from 'zod'
-import { nullIfNotFound } from '#broker/http/service-error'
+import { nullIfNotFound } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import { matchesFilter } from '#contract/logic/text/list-filter'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'

@@ -1,9 +1,9 @@
 /** Reads the rows of the subject list. If a subject cannot be read, its row contains the error. */
 import { describeError } from '#broker/base/logger'
-import { nullIfStatus } from '#broker/http/service-error'
-import type { SubjectVersion } from '#broker/registry-client/list-schemas'
-import { listSubjects } from '#broker/registry-client/list-subjects'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/registry-client/subject-batch'
+import type { SubjectVersion } from '#broker/client/registry/list-schemas'
+import { listSubjects } from '#broker/client/registry/list-subjects'
+import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
+import { nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import type { SubjectDetails, SubjectSummary } from '#contract/schemas'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'

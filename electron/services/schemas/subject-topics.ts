@@ -1,7 +1,7 @@
 /** Finds the topics that use a subject, for all three subject name strategies. */
 import { type KafkaClient, systemRuntime } from '#broker'
-import { findTopicOfSubject } from '#broker/registry-client/subject-name'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { findTopicOfSubject } from '#broker/client/registry/subject-name'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import { MAX_SAMPLED_TOPICS } from '#contract/schemas'
 import { abortAfter } from '../shared/cluster/link.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'

@@ -3,8 +3,8 @@
  * consumer groups.
  */
 import type { z } from 'zod'
-import { nullIfNotFound } from '#broker/http/service-error'
-import { DEFAULT_CONTEXT, parseSubject } from '#broker/registry-client/subject-name'
+import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-name'
+import { nullIfNotFound } from '#broker/system/http/service-error'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { schemas } from '#contract/schemas'

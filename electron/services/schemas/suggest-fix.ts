@@ -3,10 +3,10 @@
  * only if the result is valid and solves the problem.
  */
 
+import { getJsonProperty, type JsonNode, positionAt } from '#broker/data/json/json-node'
+import { blankComments } from '#broker/data/serde/json-text/exact-json'
+import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde/schema-source'
 import { avroFormat, type VersionProblem } from '#broker/ecosystem/registry/index'
-import { blankComments } from '#broker/serde/json-text/exact-json'
-import { getJsonProperty, type JsonNode, positionAt } from '#broker/serde/json-text/json-node'
-import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import type { CompatibilityProblem } from '#contract/schemas'
 import { childrenOf, nameOf } from './json-text.ts'
 import { nodeAt, type ParsedJsonText, problemSteps, translateAvroPath } from './locate-problem.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
 import { addDefaultRules, DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
 import { MaskingRules } from '#contract/settings'
 import { createSettingsService } from './settings-service.ts'

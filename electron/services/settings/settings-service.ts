@@ -1,7 +1,7 @@
 /** The `settings` service: reads and writes the settings, and notifies every window. */
 import { describeError } from '#broker/base/logger'
-import { Masker } from '#broker/serde/masker'
-import { VALUE_CHECKS } from '#broker/serde/value-checks'
+import { Masker } from '#broker/data/masking/masker'
+import { VALUE_CHECKS } from '#broker/data/masking/value-checks'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { SettingsStore } from '../../store/settings-store.ts'

@@ -1,4 +1,4 @@
-import type { Auditor } from '#broker/applications/model/audit'
+import type { Auditor } from '#broker/model/applications/audit'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { SqlProgress } from '#contract/sql'

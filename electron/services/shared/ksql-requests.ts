@@ -2,9 +2,9 @@
 
 import { systemRuntime } from '#broker'
 import { raceAbort } from '#broker/base/race-abort'
-import type { HttpEndpoint } from '#broker/http/http-client'
-import { ServiceClient } from '#broker/http/service-client'
-import type { ServiceError } from '#broker/http/service-error'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
+import { ServiceClient } from '#broker/system/http/service-client'
+import type { ServiceError } from '#broker/system/http/service-error'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'

@@ -3,9 +3,9 @@
  * so the statement runs once more with a guard around each value that it needs. The guard sees only where the masks are.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
-import { MASK, PLACEHOLDER_TAG_LENGTH } from '#broker/base/mask'
+import { formatNames } from '#broker/data/text/format-names'
+import { MASK, PLACEHOLDER_TAG_LENGTH } from '#broker/data/text/mask'
 import { approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'

@@ -1,8 +1,8 @@
 /** What a schema declares holds in SQL, in a small topic and in a large one, and an older record has the defaults of the latest version. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { RunningCluster } from '#broker'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { readFieldCell } from '#contract/logic/records/cells'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'

@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import type { ByteForm } from '#broker/serde/inner-bytes'
+import type { ByteForm } from '#broker/data/serde/inner-bytes'
 import { type Caveat } from '#contract/caveat'
 import { query, stream } from '#contract/define'
 import type { SqlSpan } from '#contract/logic/sql/sql-text'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { emptyShape } from '#broker/serde/json-text/shape'
+import { emptyShape } from '#broker/data/serde/json-text/shape'
 import { pickSeed } from '#broker/testing/case-counts'
 import { JsonScanner } from './json-scanner.ts'
 import { sqlTypeOf } from './shape.ts'

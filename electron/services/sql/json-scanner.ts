@@ -3,6 +3,7 @@
  * to infer column types from all records instead of a sample. Unlike `JSON.parse`, it does not round numbers.
  */
 
+import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
 import {
   CODES,
   findDigitsEnd,
@@ -12,9 +13,8 @@ import {
   INVALID,
   openJsonBytes,
   skipWhitespace,
-} from '#broker/serde/json-text/json-bytes'
-import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
-import { Kind, measureNumber, type Shape, widenPrecision } from '#broker/serde/json-text/shape'
+} from '#broker/data/serde/json-text/json-bytes'
+import { Kind, measureNumber, type Shape, widenPrecision } from '#broker/data/serde/json-text/shape'
 import {
   DOUBLE_DIGITS,
   findField,

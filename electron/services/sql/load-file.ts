@@ -1,8 +1,8 @@
 /** Turns a CSV or JSON file of the user into a table. */
 
 import fs from 'node:fs/promises'
-import { decompress } from '#broker/wire/compression/codec'
-import { OutputTooLargeError } from '#broker/wire/compression/malformed'
+import { decompress } from '#broker/protocol/compression/codec'
+import { OutputTooLargeError } from '#broker/protocol/compression/malformed'
 import { withSubject } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'

@@ -1,7 +1,8 @@
 /** Says which masked fields a statement has read, so that only a result that masking can have changed gets a caveat. */
-import { MASK, PLACEHOLDER_TAG_LENGTH, showsMask } from '#broker/base/mask'
-import { ValueView } from '#broker/base/paths/value-view'
-import type { Shape } from '#broker/serde/json-text/shape'
+
+import { ValueView } from '#broker/data/paths/value-view'
+import type { Shape } from '#broker/data/serde/json-text/shape'
+import { MASK, PLACEHOLDER_TAG_LENGTH, showsMask } from '#broker/data/text/mask'
 import type { ReadPaths } from './topic-content.ts'
 
 /** A deeper field counts as its parent. */

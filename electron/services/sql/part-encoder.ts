@@ -1,6 +1,6 @@
 /** Encodes the text of a result cell or row as a key or value of the target topic. */
 import { unreachable } from '#broker/base/assert'
-import { isInternalFormat } from '#broker/serde/formats/internal-records'
+import { isInternalFormat } from '#broker/data/serde/formats/internal-records'
 import { AppError } from '#contract/errors'
 import type { PartEncoding } from '#contract/producing'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'

@@ -2,7 +2,7 @@
 
 import type { KafkaClient, ProducerRecord } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { withSourceForms } from '#broker/serde/inner-bytes'
+import { withSourceForms } from '#broker/data/serde/inner-bytes'
 import { approximate } from '#contract/caveat'
 import { AppError, listChoices, refusal } from '#contract/errors'
 import type { SqlProducePlan, SqlRow } from '#contract/sql'

@@ -3,7 +3,7 @@
 import type { KafkaError } from '#broker'
 import { int64ToJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
-import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { toFailureCaveat } from '#contract/caveat'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { emptyShape } from '#broker/serde/json-text/shape'
+import { emptyShape } from '#broker/data/serde/json-text/shape'
 import { JsonScanner } from './json-scanner.ts'
 import { shapePattern } from './shape-pattern.ts'
 

@@ -7,7 +7,7 @@ import {
   numberTypeOf,
   type Shape,
   widenPrecision,
-} from '#broker/serde/json-text/shape'
+} from '#broker/data/serde/json-text/shape'
 import { advice, type Caveat } from '#contract/caveat'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
 

@@ -1,5 +1,5 @@
 /** The `sql-engine` thread. */
-import { runWorker } from '#broker/cluster/run-worker'
+import { runWorker } from '#broker/system/threads/run-worker'
 import { servePort } from '../shared/runtime/serve-port.ts'
 import { engineContract } from './engine-contract.ts'
 import { SqlEngine } from './sql-engine.ts'

@@ -4,7 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { MIB } from '#broker/base/units'
-import { streamTexts, writeLargeParquetSql } from '#broker/ecosystem/parquet'
+import { streamTexts, writeLargeParquetSql } from '#broker/system/files/parquet'
 import { AppError } from '#contract/errors'
 import {
   classifySqlType,

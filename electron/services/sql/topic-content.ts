@@ -4,9 +4,9 @@
  */
 
 import { countOf } from '#broker/base/count-of'
-import type { FieldSelection } from '#broker/serde/field-selection'
-import type { ByteForm } from '#broker/serde/inner-bytes'
-import { emptyShape, type Shape } from '#broker/serde/json-text/shape'
+import type { FieldSelection } from '#broker/data/serde/field-selection'
+import type { ByteForm } from '#broker/data/serde/inner-bytes'
+import { emptyShape, type Shape } from '#broker/data/serde/json-text/shape'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlColumn } from '#contract/sql'

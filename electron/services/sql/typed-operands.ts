@@ -3,7 +3,7 @@
  * is converted, so `SELECT *` still has the stored values, and a result can be produced again. A column without one meaning is refused.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { Kind, NUMBER_KINDS, type Shape } from '#broker/serde/json-text/shape'
+import { Kind, NUMBER_KINDS, type Shape } from '#broker/data/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 import type { LoadedTable } from './load-topic.ts'

@@ -1,18 +1,18 @@
 /**
  * Writes the expression for a path that passes Connect's envelope, the row of a change event, OpenTelemetry's lists, a union or JSON
- * in a string, or that has names with dots or Protobuf's declared names. Such a path is a short name. `broker/base/paths/` says what
+ * in a string, or that has names with dots or Protobuf's declared names. Such a path is a short name. `broker/data/paths/` says what
  * its names mean, as for a filter. A path through a list gives a list. `declare-names.ts` decides where a statement means a short name.
  */
 
-import { type NameOptions, selectNamed } from '#broker/base/paths/select-named'
+import { type NameOptions, selectNamed } from '#broker/data/paths/select-named'
 import {
   findPayload,
   listBranches,
   listRows,
   TELEMETRY_LISTS,
   type TypedField,
-} from '#broker/base/paths/wrappers'
-import { emptyShape, Kind, type Shape } from '#broker/serde/json-text/shape'
+} from '#broker/data/paths/wrappers'
+import { emptyShape, Kind, type Shape } from '#broker/data/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { readJsonListSql, readJsonPathSql } from './json-path-sql.ts'
 import { commonTypeOf, sqlTypeOf } from './shape.ts'

@@ -1,7 +1,7 @@
 /** The `streamDebug` service: a client of the routes in `broker/ecosystem/ksql/server/debug-routes.ts`. It adds masking. */
 
 import { z } from 'zod'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { ksql } from '#contract/ksql'

@@ -1,5 +1,5 @@
 import type { KafkaClient } from '#broker'
-import { EARLIEST_LOCAL_TIMESTAMP, LATEST_TIERED_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { EARLIEST_LOCAL_TIMESTAMP, LATEST_TIERED_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { type Caveat } from '#contract/caveat'
 import type { PartitionTiers } from '#contract/topics'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'

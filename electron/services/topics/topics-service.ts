@@ -5,7 +5,7 @@
 
 import type { KafkaClient, TopicMetadata } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/topics'

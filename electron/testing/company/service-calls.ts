@@ -1,8 +1,8 @@
 /** Calls to the REST APIs of the registry, Connect and ksqlDB. */
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
-import type { HttpEndpoint } from '#broker/http/http-client'
-import { ServiceClient, type ServiceRequest } from '#broker/http/service-client'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
+import { ServiceClient, type ServiceRequest } from '#broker/system/http/service-client'
 
 /** A URL is enough for a service without security. */
 export type ServiceAddress = string | HttpEndpoint

@@ -1,8 +1,9 @@
 /** The only partition of `__consumer_offsets` in a scenario. Members of both group protocols are stored in the classic format. */
-import { type CoordinatorRecord, encodeRecords, NO_EXPIRY } from '#broker/group/records'
-import { encodeConsumerSubscription } from '#broker/wire/consumer-protocol'
-import { writeBaseOffset } from '#broker/wire/record-batch'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+
+import { encodeConsumerSubscription } from '#broker/protocol/consumer-protocol'
+import { writeBaseOffset } from '#broker/protocol/record-batch'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { type CoordinatorRecord, encodeRecords, NO_EXPIRY } from '#broker/server/group/records'
 import type { SimulatedGroup } from './simulated-group.ts'
 
 export class OffsetsLog {

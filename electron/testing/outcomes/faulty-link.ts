@@ -3,8 +3,8 @@ import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import net from 'node:net'
 import { buffer } from 'node:stream/consumers'
-import { nodeHttp } from '#broker/http/node-http'
-import { apiByKey } from '#broker/wire/generated/table'
+import { apiByKey } from '#broker/protocol/generated/table'
+import { nodeHttp } from '#broker/system/http/node-http'
 
 /** `forbid` answers an HTTP request with 403. `cut` loses the answer, and takes the whole link down. */
 export type Fate = 'pass' | 'lose-request' | 'lose-answer' | 'cut' | 'forbid'

@@ -2,9 +2,9 @@
 
 import { randomUUID } from 'node:crypto'
 import { throwFirstError } from '#broker/client/failures'
+import { findCoordinator } from '#broker/protocol/generated/find-coordinator'
+import { joinGroup } from '#broker/protocol/generated/join-group'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
-import { findCoordinator } from '#broker/wire/generated/find-coordinator'
-import { joinGroup } from '#broker/wire/generated/join-group'
 import type { Acl } from '#contract/acls'
 import { requireResetResult, toResetInput } from '#contract/logic/changes/single-change'
 import { type Action, type Case, planChange, report, type Scenario } from './scenario.ts'

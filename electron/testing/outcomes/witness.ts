@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import { throwFirstError } from '#broker/client/failures'
-import { describeClientQuotas } from '#broker/wire/generated/describe-client-quotas'
+import { describeClientQuotas } from '#broker/protocol/generated/describe-client-quotas'
 
 /** The objects of a case by paths such as `topic/a/config/retention.ms`, without the prefix of their names. */
 export type Facts = Record<string, string>

@@ -1,8 +1,8 @@
 /** A day of one group in `__consumer_offsets`, among the commits of another, and the truth about it. */
 import { DAY_MS, HOUR_MS } from '#broker/base/units'
-import { type CoordinatorRecord, encodeRecords, NO_EXPIRY } from '#broker/group/records'
+import { encodeMarkerBatch } from '#broker/protocol/control-record'
+import { type CoordinatorRecord, encodeRecords, NO_EXPIRY } from '#broker/server/group/records'
 import { Dice } from '#broker/testing/simulation/world/dice'
-import { encodeMarkerBatch } from '#broker/wire/control-record'
 
 export const NIGHT = {
   groupId: 'prod.billing-service.customer-account-listener-0',

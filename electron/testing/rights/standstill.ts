@@ -1,7 +1,7 @@
 /** Holds the two things that change in an idle cluster, so that two answers can be compared: the time and the free disk. */
 import { vi } from 'vitest'
 import { HOUR_MS } from '#broker/base/units'
-import { describeLogDirs } from '#broker/wire/generated/describe-log-dirs'
+import { describeLogDirs } from '#broker/protocol/generated/describe-log-dirs'
 import { change, rewriteResponse } from '../rewrite-response.ts'
 
 /** With records of this age, every group is late from the first question on. */

@@ -1,7 +1,7 @@
 /** Three tables with equal column names, and the forms in which producers write their rows. */
 import type { Random } from '#broker/base/random'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { registerSchema } from '../company/service-calls.ts'
 
 export type Row = Readonly<Record<string, unknown>>

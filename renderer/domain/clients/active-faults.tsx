@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Zap } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { FaultRule } from '#broker/applications/model/fault'
+import type { FaultRule } from '#broker/model/applications/fault'
 import { plural } from '#contract/logic/text/format-number'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'

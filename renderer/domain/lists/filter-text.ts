@@ -4,7 +4,7 @@
  * keywords, and operators such as `size:>10MB`.
  */
 
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { matchesFilter } from '#contract/logic/text/list-filter'
 import { readNumber, readSize } from '#contract/logic/text/read-amount'
 

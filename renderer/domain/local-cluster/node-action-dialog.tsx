@@ -1,7 +1,7 @@
 /** Actions for a node of the local cluster. A dialog explains the consequences of each action. */
 
 import { type ReactNode, useState } from 'react'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { type LocalNode, MAX_FREEZE_SECONDS } from '#contract/local-cluster'
 import { plural } from '#contract/logic/text/format-number'
 import { useAction } from '../../bridge/actions/use-action.ts'

@@ -6,8 +6,8 @@ import {
   type JsonSpan,
   listJsonChildren,
   readJsonScalar,
-} from '#broker/base/paths/json-outline'
-import { listChildren } from '#broker/base/paths/wrappers'
+} from '#broker/data/paths/json-outline'
+import { listChildren } from '#broker/data/paths/wrappers'
 import { formatAsHex } from '#contract/logic/records/hex-text'
 import type { Match } from '#contract/logic/records/text-matches'
 import { formatInteger } from '#contract/logic/text/format-number'

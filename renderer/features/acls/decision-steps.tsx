@@ -1,4 +1,4 @@
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { type AccessCheckRequest, type AccessCheckResult, type Acl, aclCommand } from '#contract/acls'
 import { getClientConfigFolder } from '#contract/connections'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell/shell-command'

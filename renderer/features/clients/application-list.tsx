@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react'
-import type { Application, TopicUse } from '#broker/applications/model/application'
+import type { Application, TopicUse } from '#broker/model/applications/application'
 import { formatRateNumber } from '#contract/logic/text/format-bytes'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { matchesFilter } from '#contract/logic/text/list-filter'

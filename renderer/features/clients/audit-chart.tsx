@@ -1,5 +1,5 @@
-import { type AuditReport, INPUT_OUTCOMES, type InputOutcome } from '#broker/applications/model/audit'
-import { OUTCOME_LABELS } from '#broker/applications/model/describe-audit'
+import { type AuditReport, INPUT_OUTCOMES, type InputOutcome } from '#broker/model/applications/audit'
+import { OUTCOME_LABELS } from '#broker/model/applications/describe-audit'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { Timestamp } from '../../domain/values/values.tsx'
 

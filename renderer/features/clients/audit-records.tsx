@@ -1,5 +1,5 @@
-import type { AuditRecord } from '#broker/applications/model/audit'
-import { OUTCOME_LABELS } from '#broker/applications/model/describe-audit'
+import type { AuditRecord } from '#broker/model/applications/audit'
+import { OUTCOME_LABELS } from '#broker/model/applications/describe-audit'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { MissingValue, Timestamp } from '../../domain/values/values.tsx'

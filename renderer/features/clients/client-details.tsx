@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { ApplicationDetail, TopicUse } from '#broker/applications/model/application'
+import type { ApplicationDetail, TopicUse } from '#broker/model/applications/application'
 import { type Observed } from '#contract/clients'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { FaultText } from '../../domain/clients/active-faults.tsx'

@@ -1,7 +1,7 @@
 import { useHotkeys } from '@mantine/hooks'
 import { Fragment, type PointerEvent, type ReactNode, useRef } from 'react'
-import type { ApplicationDetail, ApplicationEvent } from '#broker/applications/model/application'
 import { SECOND_MS } from '#broker/base/units'
+import type { ApplicationDetail, ApplicationEvent } from '#broker/model/applications/application'
 import { type Observed } from '#contract/clients'
 import { formatRate } from '#contract/logic/text/format-bytes'
 import { formatInteger } from '#contract/logic/text/format-number'

@@ -1,4 +1,4 @@
-import type { ApplicationDetail } from '#broker/applications/model/application'
+import type { ApplicationDetail } from '#broker/model/applications/application'
 import { type Observed } from '#contract/clients'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'

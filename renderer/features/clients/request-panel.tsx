@@ -1,13 +1,13 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Play, Zap } from 'lucide-react'
 import { useRef, useState } from 'react'
+import { SECOND_MS } from '#broker/base/units'
 import {
   type KeptRequest,
   MAX_LISTED_REQUESTS,
   type MessageContent,
-} from '#broker/applications/model/application'
-import { FAULT_APIS } from '#broker/applications/model/fault-apis'
-import { SECOND_MS } from '#broker/base/units'
+} from '#broker/model/applications/application'
+import { FAULT_APIS } from '#broker/model/applications/fault-apis'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { matchesFilter } from '#contract/logic/text/list-filter'

@@ -1,7 +1,7 @@
-import type { FaultMatch, NewFaultRule } from '#broker/applications/model/fault'
-import { FAULT_APIS, REGISTRY_API, REGISTRY_STATUSES } from '#broker/applications/model/fault-apis'
-import { parseFaultRule } from '#broker/applications/model/parse-fault'
 import { SECOND_MS } from '#broker/base/units'
+import type { FaultMatch, NewFaultRule } from '#broker/model/applications/fault'
+import { FAULT_APIS, REGISTRY_API, REGISTRY_STATUSES } from '#broker/model/applications/fault-apis'
+import { parseFaultRule } from '#broker/model/applications/parse-fault'
 
 /** The fields of the form for a rule. */
 export interface RuleDraft {

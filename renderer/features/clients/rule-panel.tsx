@@ -1,15 +1,15 @@
 import { Trash2 } from 'lucide-react'
 import { useState } from 'react'
-import type { Application } from '#broker/applications/model/application'
-import type { AuditRule } from '#broker/applications/model/audit'
-import { describeRule } from '#broker/applications/model/describe-fault'
+import type { Application } from '#broker/model/applications/application'
+import type { AuditRule } from '#broker/model/applications/audit'
+import { describeRule } from '#broker/model/applications/describe-fault'
 import type {
   FaultAction,
   FaultMatch,
   FaultRule,
   NewFaultRule,
   SurvivalRow,
-} from '#broker/applications/model/fault'
+} from '#broker/model/applications/fault'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { useFaultRules } from '../../domain/clients/active-faults.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'

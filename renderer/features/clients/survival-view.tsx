@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
 import { useState } from 'react'
-import type { Application } from '#broker/applications/model/application'
-import { describeAuditRule } from '#broker/applications/model/describe-audit'
+import { SECOND_MS } from '#broker/base/units'
+import type { Application } from '#broker/model/applications/application'
+import { describeAuditRule } from '#broker/model/applications/describe-audit'
 import {
   DEFAULT_SURVIVAL_FAULTS,
   describeSurvivalEffects,
@@ -10,8 +11,7 @@ import {
   type SurvivalFault,
   type SurvivalRow,
   type SurvivalRun,
-} from '#broker/applications/model/fault'
-import { SECOND_MS } from '#broker/base/units'
+} from '#broker/model/applications/fault'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { AuditRule } from '#broker/applications/model/audit'
-import type { FaultAction, NewFaultRule } from '#broker/applications/model/fault'
+import type { AuditRule } from '#broker/model/applications/audit'
+import type { FaultAction, NewFaultRule } from '#broker/model/applications/fault'
 import { TEST_SNIPPETS } from '#contract/logic/shell/test-snippets'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Section } from '../../ui/section.tsx'

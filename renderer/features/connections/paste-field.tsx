@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { type PastedSettings, readSettings } from '#contract/logic/client-config/read-settings'
 import { NOT_NEEDED_REASON } from '#contract/logic/client-config/setting-readers'
 import { StateDot } from '../../ui/badge.tsx'

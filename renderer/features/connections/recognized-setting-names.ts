@@ -1,4 +1,4 @@
-import { splitUrls } from '#broker/base/split-urls'
+import { splitUrls } from '#broker/model/split-urls'
 import type { PastedSettings } from '#contract/logic/client-config/read-settings'
 import { plural } from '#contract/logic/text/format-number'
 

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { openEnvelope } from '#broker/base/paths/wrappers'
+import { openEnvelope } from '#broker/data/paths/wrappers'
 import { chooseXmlFormat } from '#contract/logic/records/xml-text'
 import type { Payload } from '#contract/messages'
 import type { DeadLetter } from '#contract/recovery'

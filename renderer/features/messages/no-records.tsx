@@ -1,4 +1,4 @@
-import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
+import { NEEDS_OPERATION } from '#broker/model/fixed-phrases'
 import { type Condition, conditionText } from '#contract/logic/filter/condition'
 import { namesTopics } from '#contract/logic/records/scan-topics'
 import { formatBytes } from '#contract/logic/text/format-bytes'

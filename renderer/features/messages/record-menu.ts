@@ -3,8 +3,8 @@
  * copy the record.
  */
 
-import { findJsonPathAtPosition, readJsonScalar } from '#broker/base/paths/json-outline'
-import { openEnvelope } from '#broker/base/paths/wrappers'
+import { findJsonPathAtPosition, readJsonScalar } from '#broker/data/paths/json-outline'
+import { openEnvelope } from '#broker/data/paths/wrappers'
 import { type Condition, conditionText, fieldCondition, pathText } from '#contract/logic/filter/condition'
 import { pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
 import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/messages'

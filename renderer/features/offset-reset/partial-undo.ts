@@ -1,4 +1,4 @@
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { plural } from '#contract/logic/text/format-number'
 import type { OffsetsResult } from '#contract/offsets'
 import { partitionKey } from './draft.ts'

@@ -1,7 +1,7 @@
 /** Builds the sentences that describe a planned offset reset. */
 
-import { formatNames } from '#broker/base/format-names'
 import type { PartitionId } from '#broker/base/partition-key'
+import { formatNames } from '#broker/data/text/format-names'
 import { warnOfRepartitions } from '#contract/logic/changes/repartition-warning'
 import { plural } from '#contract/logic/text/format-number'
 import type { PlannedOffset } from '#contract/offsets'

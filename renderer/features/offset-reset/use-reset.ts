@@ -3,7 +3,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { z } from 'zod'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { AppError } from '#contract/errors'
 import { type Figure, formatFigure, isZero } from '#contract/figure'
 import { requireResetResult, toResetInput } from '#contract/logic/changes/single-change'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { plural } from '#contract/logic/text/format-number'
 import type { SubjectDetails } from '#contract/schemas'
 import { useClient } from '../../bridge/client-context.tsx'

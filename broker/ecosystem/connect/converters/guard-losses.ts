@@ -1,8 +1,9 @@
 /** Decides what a converter does with a record of which Connect's data model would lose a part. */
-import { quoteValue } from '../../../base/quoted-text.ts'
-import { DataError } from '../../../serde/model/data-error.ts'
-import { observeLosses, type ReadLoss } from '../../../serde/model/read-losses.ts'
-import type { Data } from '../../../serde/model/schema.ts'
+
+import { DataError } from '../../../data/serde/model/data-error.ts'
+import { observeLosses, type ReadLoss } from '../../../data/serde/model/read-losses.ts'
+import type { Data } from '../../../data/serde/model/schema.ts'
+import { quoteValue } from '../../../data/text/quoted-text.ts'
 import type { NoteChange } from '../plugin.ts'
 import type { SettingDefinition, Settings } from '../settings.ts'
 

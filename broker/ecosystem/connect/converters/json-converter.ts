@@ -1,11 +1,15 @@
 /** Kafka's JsonConverter, with and without the envelope of `schema` and `payload`. */
 
-import type { JsonNode } from '../../../serde/json-text/json-node.ts'
-import { DataError } from '../../../serde/model/data-error.ts'
-import { createEnvelopeReader, parseJsonBytes, wrapInEnvelope } from '../../../serde/model/json-envelope.ts'
-import { readJsonValue, readSchemalessJson } from '../../../serde/model/read-json.ts'
-import { type Data, NULL_DATA, type Schema, type Value } from '../../../serde/model/schema.ts'
-import { createJsonWriter } from '../../../serde/model/write-json.ts'
+import type { JsonNode } from '../../../data/json/json-node.ts'
+import { DataError } from '../../../data/serde/model/data-error.ts'
+import {
+  createEnvelopeReader,
+  parseJsonBytes,
+  wrapInEnvelope,
+} from '../../../data/serde/model/json-envelope.ts'
+import { readJsonValue, readSchemalessJson } from '../../../data/serde/model/read-json.ts'
+import { type Data, NULL_DATA, type Schema, type Value } from '../../../data/serde/model/schema.ts'
+import { createJsonWriter } from '../../../data/serde/model/write-json.ts'
 import type { ConverterPlugin } from '../plugin.ts'
 import { refused, withoutEffect } from '../settings.ts'
 import { guardLosses, LOSSES_SETTING } from './guard-losses.ts'

@@ -1,8 +1,8 @@
 /** The converters for strings, bytes, numbers and headers. */
 import { isUtf8 } from 'node:buffer'
 import { readInt64, writeInt64 } from '../../../base/int64.ts'
-import { DataError } from '../../../serde/model/data-error.ts'
-import { formatJavaText } from '../../../serde/model/java-text.ts'
+import { DataError } from '../../../data/serde/model/data-error.ts'
+import { formatJavaText } from '../../../data/serde/model/java-text.ts'
 import {
   isArray,
   isMap,
@@ -13,9 +13,9 @@ import {
   STRING_SCHEMA,
   Struct,
   type Value,
-} from '../../../serde/model/schema.ts'
-import { writeReadableJson } from '../../../serde/model/write-json.ts'
-import { readAnyText, writeAnyText } from '../../../serde/values/utf8-text.ts'
+} from '../../../data/serde/model/schema.ts'
+import { writeReadableJson } from '../../../data/serde/model/write-json.ts'
+import { readAnyText, writeAnyText } from '../../../data/serde/values/utf8-text.ts'
 import type { Converter, ConverterPlugin } from '../plugin.ts'
 
 const OPTIONAL_BYTES_SCHEMA: Schema = { type: 'bytes', optional: true }

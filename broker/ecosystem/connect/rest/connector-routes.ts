@@ -1,9 +1,10 @@
 /** The routes below `/connectors`, except those for offsets. */
-import { HttpError } from '../../../http/http-error.ts'
-import { jsonReply } from '../../../http/http-reply.ts'
-import type { HttpRequest } from '../../../http/http-request.ts'
-import type { HttpRoute } from '../../../http/http-routes.ts'
-import { getJsonProperty } from '../../../serde/json-text/json-node.ts'
+
+import { getJsonProperty } from '../../../data/json/json-node.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
+import { jsonReply } from '../../../system/http/http-reply.ts'
+import type { HttpRequest } from '../../../system/http/http-request.ts'
+import type { HttpRoute } from '../../../system/http/http-routes.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
 import type { Status, TargetState } from '../runtime/worker-topics.ts'
 import type { Config } from '../settings.ts'

@@ -1,10 +1,11 @@
 /** The routes that Loupe's own clients call before they create a connector. They change nothing. */
-import { HttpError } from '../../../http/http-error.ts'
-import { jsonReply } from '../../../http/http-reply.ts'
-import type { HttpRequest } from '../../../http/http-request.ts'
-import type { HttpRoute } from '../../../http/http-routes.ts'
-import { RegistryClient } from '../../../registry-client/registry-client.ts'
-import { getJsonProperty, type JsonNode } from '../../../serde/json-text/json-node.ts'
+
+import { RegistryClient } from '../../../client/registry/registry-client.ts'
+import { getJsonProperty, type JsonNode } from '../../../data/json/json-node.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
+import { jsonReply } from '../../../system/http/http-reply.ts'
+import type { HttpRequest } from '../../../system/http/http-request.ts'
+import type { HttpRoute } from '../../../system/http/http-routes.ts'
 import { listWorkerConverters } from '../checks/check-config.ts'
 import {
   type CompletionFacts,

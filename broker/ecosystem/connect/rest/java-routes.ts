@@ -1,6 +1,6 @@
 /** Shows, restarts and stops the Java worker. No route adds a plugin. */
-import { jsonReply } from '../../../http/http-reply.ts'
-import { type HttpRoute } from '../../../http/http-routes.ts'
+import { jsonReply } from '../../../system/http/http-reply.ts'
+import { type HttpRoute } from '../../../system/http/http-routes.ts'
 import { type ConnectWorker } from '../runtime/worker.ts'
 import { emptyReply } from './rest-body.ts'
 

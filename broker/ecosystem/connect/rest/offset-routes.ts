@@ -1,8 +1,9 @@
 /** Reads, alters and resets the offsets of a connector (KIP-875). */
-import { HttpError } from '../../../http/http-error.ts'
-import { jsonReply } from '../../../http/http-reply.ts'
-import type { HttpRoute } from '../../../http/http-routes.ts'
-import { getJsonProperty, parseJsonNode } from '../../../serde/json-text/json-node.ts'
+
+import { getJsonProperty, parseJsonNode } from '../../../data/json/json-node.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
+import { jsonReply } from '../../../system/http/http-reply.ts'
+import type { HttpRoute } from '../../../system/http/http-routes.ts'
 import type { OffsetFields } from '../plugin.ts'
 import { withSourceStore } from '../runtime/source-store.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'

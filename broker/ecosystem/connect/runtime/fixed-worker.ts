@@ -4,7 +4,7 @@
  */
 import { delay } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
-import { HttpError } from '../../../http/http-error.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
 import type { Config } from '../settings.ts'
 import { readWorkerNames } from '../worker-options.ts'
 import { RunningConnector } from './running-connector.ts'

@@ -4,8 +4,8 @@
  */
 import { describeError } from '../../../base/logger.ts'
 import type { KafkaClient } from '../../../client/index.ts'
-import { HttpError } from '../../../http/http-error.ts'
-import { KafkaError } from '../../../wire/kafka-error.ts'
+import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
 
 /** The lowest value that brokers accept by default. After a crash, the next worker waits this long. */
 const SESSION_TIMEOUT_MS = 6_000

@@ -4,7 +4,7 @@
  */
 import pLimit from 'p-limit'
 import { describeError } from '../../../base/logger.ts'
-import { HttpError } from '../../../http/http-error.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
 import { explainJavaSteps, validateInJava } from '../java/java-config.ts'
 import { JavaConnector } from '../java/java-connector.ts'
 import { type JavaWorker } from '../java/java-worker.ts'

@@ -1,7 +1,7 @@
 /** Applies transforms to records that skip the converters. A transform sees their keys, values and headers as bytes. */
 import type { BatchRecord } from '../../../client/index.ts'
-import { formatJavaText } from '../../../serde/model/java-text.ts'
-import type { Data, Schema } from '../../../serde/model/schema.ts'
+import { formatJavaText } from '../../../data/serde/model/java-text.ts'
+import type { Data, Schema } from '../../../data/serde/model/schema.ts'
 import type { ConnectRecord, EncodedRecords } from '../plugin.ts'
 import { type TaskContext, tolerate } from './task-context.ts'
 

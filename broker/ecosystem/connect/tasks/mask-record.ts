@@ -1,9 +1,8 @@
 /** Masks a record before the transforms of a preview, which could otherwise rename, move or test a hidden field. */
 
-import { MASK } from '../../../base/mask.ts'
-import { ROOT_PLACE, type RulePlace } from '../../../base/paths/field-rules.ts'
-import { findLabels, type Member } from '../../../base/paths/labels.ts'
-import type { Masker } from '../../../serde/masker.ts'
+import { ROOT_PLACE, type RulePlace } from '../../../data/masking/field-rules.ts'
+import { findLabels, type Member } from '../../../data/masking/labels.ts'
+import type { Masker } from '../../../data/masking/masker.ts'
 import {
   type Data,
   isArray,
@@ -13,7 +12,8 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../serde/model/schema.ts'
+} from '../../../data/serde/model/schema.ts'
+import { MASK } from '../../../data/text/mask.ts'
 import type { ConnectRecord } from '../plugin.ts'
 
 /** A hidden field becomes a string. A value whose type cannot hold a mask becomes null. */

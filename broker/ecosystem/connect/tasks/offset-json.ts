@@ -1,8 +1,8 @@
 /** Source partitions and offsets as the JSON of the offsets topic. */
 import { toInt64 } from '../../../base/int64.ts'
-import type { JsonNode } from '../../../serde/json-text/json-node.ts'
-import { DataError } from '../../../serde/model/data-error.ts'
-import { writeReadableJson } from '../../../serde/model/write-json.ts'
+import type { JsonNode } from '../../../data/json/json-node.ts'
+import { DataError } from '../../../data/serde/model/data-error.ts'
+import { writeReadableJson } from '../../../data/serde/model/write-json.ts'
 import type { OffsetFields } from '../plugin.ts'
 
 /** Keeps the order of the fields. */

@@ -2,9 +2,9 @@
 
 import { isUtf8 } from 'node:buffer'
 import type { KafkaClient, TopicMetadata } from '../../../client/index.ts'
-import { Masker, type MaskerRules } from '../../../serde/masker.ts'
-import type { Data } from '../../../serde/model/schema.ts'
-import { writeJsonSchema, writeReadableJson } from '../../../serde/model/write-json.ts'
+import { Masker, type MaskerRules } from '../../../data/masking/masker.ts'
+import type { Data } from '../../../data/serde/model/schema.ts'
+import { writeJsonSchema, writeReadableJson } from '../../../data/serde/model/write-json.ts'
 import { asEnvelope } from '../connectors/debezium/extract-new-record-state.ts'
 import { describeCause } from '../errors.ts'
 import type { ConnectRecord, PluginContext, SourcePlugin } from '../plugin.ts'

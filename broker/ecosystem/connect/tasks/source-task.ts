@@ -5,8 +5,8 @@ import {
   type Producer,
   type TransactionalProducer,
 } from '../../../client/index.ts'
-import { parseJsonNode } from '../../../serde/json-text/json-node.ts'
-import { ConnectError } from '../../../serde/model/data-error.ts'
+import { parseJsonNode } from '../../../data/json/json-node.ts'
+import { ConnectError } from '../../../data/serde/model/data-error.ts'
 import type { EncodedRecords, OffsetFields, SourceBatch, SourcePlugin, SourceTarget } from '../plugin.ts'
 import { type Settings, withPrefix } from '../settings.ts'
 import { readWorkerNames } from '../worker-options.ts'

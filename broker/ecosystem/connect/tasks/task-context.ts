@@ -2,9 +2,9 @@
 
 import { describeError } from '../../../base/logger.ts'
 import { fieldsOf } from '../../../base/objects.ts'
-import { quoteForeign } from '../../../base/quoted-text.ts'
 import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
-import { KafkaError } from '../../../wire/kafka-error.ts'
+import { quoteForeign } from '../../../data/text/quoted-text.ts'
+import { KafkaError } from '../../../protocol/kafka-error.ts'
 import { ConfigError, RetriableError, UnsupportedError } from '../errors.ts'
 import type { ConnectorPlugin, Notes, PluginContext } from '../plugin.ts'
 import { withPrefix } from '../settings.ts'

@@ -6,7 +6,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { openPortRelay } from '../../../http/port-relay.ts'
+import { openPortRelay } from '../../../system/http/port-relay.ts'
 import { scaleTimeout } from '../../../testing/time-limits.ts'
 import { connectToMysql } from '../connectors/mysql/mysql-client.ts'
 

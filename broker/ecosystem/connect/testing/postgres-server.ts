@@ -4,7 +4,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { openPortRelay } from '../../../http/port-relay.ts'
+import { openPortRelay } from '../../../system/http/port-relay.ts'
 import { connectToPostgres } from '../connectors/postgres/postgres-client.ts'
 
 /** The folder with `initdb`, or null. Debian does not put it on the PATH. */

@@ -1,6 +1,6 @@
 /** The transforms that add, remove, rename and move fields. */
 
-import { DataError } from '../../../serde/model/data-error.ts'
+import { DataError } from '../../../data/serde/model/data-error.ts'
 import {
   cacheBySchema,
   type Data,
@@ -12,7 +12,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../serde/model/schema.ts'
+} from '../../../data/serde/model/schema.ts'
 import { ConfigError } from '../errors.ts'
 import type { ConnectRecord, TransformPlugin } from '../plugin.ts'
 import type { Settings } from '../settings.ts'

@@ -6,8 +6,8 @@ import {
   STRING_SCHEMA,
   Struct,
   type StructSchema,
-} from '../../../serde/model/schema.ts'
-import { type JavaRegex } from '../../../serde/values/java-regex.ts'
+} from '../../../data/serde/model/schema.ts'
+import { type JavaRegex } from '../../../data/serde/values/java-regex.ts'
 import { ConfigError } from '../errors.ts'
 import { type TransformPlugin } from '../plugin.ts'
 import { withoutEffect } from '../settings.ts'

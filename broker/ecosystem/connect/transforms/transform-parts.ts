@@ -1,6 +1,6 @@
 /** What the transforms share. They follow the classes in `org.apache.kafka.connect.transforms`. */
 
-import { DataError } from '../../../serde/model/data-error.ts'
+import { DataError } from '../../../data/serde/model/data-error.ts'
 import {
   type Data,
   type Field,
@@ -10,7 +10,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../serde/model/schema.ts'
+} from '../../../data/serde/model/schema.ts'
 import { ConfigError } from '../errors.ts'
 import type { ConnectRecord, NoteChange, TransformPlugin } from '../plugin.ts'
 import type { SettingDefinition, Settings } from '../settings.ts'

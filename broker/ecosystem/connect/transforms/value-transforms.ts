@@ -1,12 +1,11 @@
 /** The transforms that change the values of fields: Cast, MaskField and TimestampConverter. */
 
 import { type Int64, toInt64 } from '../../../base/int64.ts'
-import { quoteValue, setQuotedField } from '../../../base/quoted-text.ts'
 import { DAY_MS } from '../../../base/units.ts'
-import { CONNECT_TIME_TYPES } from '../../../serde/model/connect-types.ts'
-import { DataError } from '../../../serde/model/data-error.ts'
-import { formatJavaFloat, formatJavaText, toTimeMs } from '../../../serde/model/java-text.ts'
-import { parseInteger } from '../../../serde/model/read-json.ts'
+import { CONNECT_TIME_TYPES } from '../../../data/serde/model/connect-types.ts'
+import { DataError } from '../../../data/serde/model/data-error.ts'
+import { formatJavaFloat, formatJavaText, toTimeMs } from '../../../data/serde/model/java-text.ts'
+import { parseInteger } from '../../../data/serde/model/read-json.ts'
 import {
   cacheBySchema,
   type Data,
@@ -18,9 +17,10 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../serde/model/schema.ts'
-import { toDate } from '../../../serde/values/calendar.ts'
-import { Decimal } from '../../../serde/values/decimal.ts'
+} from '../../../data/serde/model/schema.ts'
+import { toDate } from '../../../data/serde/values/calendar.ts'
+import { Decimal } from '../../../data/serde/values/decimal.ts'
+import { quoteValue, setQuotedField } from '../../../data/text/quoted-text.ts'
 import { JAVA_DIFFERENCES } from '../checks/java-differences.ts'
 import { ConfigError } from '../errors.ts'
 import type { NoteChange, TransformPlugin } from '../plugin.ts'

@@ -5,8 +5,8 @@
 
 import pLimit from 'p-limit'
 import { collectInSlices } from '../../../base/background-work.ts'
-import { type PlainCaveat } from '../../../base/caveat.ts'
 import { MIB } from '../../../base/units.ts'
+import { type PlainCaveat } from '../../../model/caveat.ts'
 import type { InputRecord } from '../../streams/index.ts'
 import { readDefaultTimeLimits } from '../../streams/index.ts'
 import type { KsqlServer } from '../server/ksql-server.ts'

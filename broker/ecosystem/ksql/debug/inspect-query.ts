@@ -1,7 +1,7 @@
 /** Describes a persistent query for its page. */
 
-import { type PlainCaveat } from '../../../base/caveat.ts'
 import { partitionForKey } from '../../../client/index.ts'
+import { type PlainCaveat } from '../../../model/caveat.ts'
 import { fromLatin1, readKey, toId } from '../../streams/index.ts'
 import type { PersistentQuery } from '../engine/index.ts'
 import { toCaveats } from '../server/editor-events.ts'

@@ -1,6 +1,7 @@
 /** Writes a dry run as a script for `loupe ksql test`. The assertions are what the script's own input produces. */
-import { type PlainCaveat } from '../../../base/caveat.ts'
+
 import { type Clock, delay } from '../../../base/clock.ts'
+import { type PlainCaveat } from '../../../model/caveat.ts'
 import { isCatalogStatement, KsqlEngine, MemoryCluster } from '../engine/index.ts'
 import { runTestScript } from '../engine/run-test-script.ts'
 import { parseStatement } from '../language/parse-statement.ts'

@@ -1,10 +1,17 @@
 /** Finds the formats and the columns of a topic, from its newest records or its schemas. */
-import { isEnvelope } from '../../../base/paths/is-envelope.ts'
-import { listJsonProperties, parseJsonNode } from '../../../serde/json-text/json-node.ts'
-import { inferShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '../../../serde/json-text/shape.ts'
-import { readSchemaFrame } from '../../../serde/schema-frame.ts'
-import { isJson, readText } from '../../../serde/text-decoder.ts'
-import { MAX_DECIMAL_DIGITS } from '../../../serde/values/decimal.ts'
+
+import { listJsonProperties, parseJsonNode } from '../../../data/json/json-node.ts'
+import { isEnvelope } from '../../../data/paths/is-envelope.ts'
+import {
+  inferShape,
+  Kind,
+  NUMBER_KINDS,
+  numberTypeOf,
+  type Shape,
+} from '../../../data/serde/json-text/shape.ts'
+import { isJson, readText } from '../../../data/serde/text-decoder.ts'
+import { MAX_DECIMAL_DIGITS } from '../../../data/serde/values/decimal.ts'
+import { readSchemaFrame } from '../../../protocol/schema-frame.ts'
 import type { FormatName } from '../formats/format.ts'
 import { inferColumns } from '../formats/formats.ts'
 import { quoteName, quoteText } from '../language/suggest-name.ts'

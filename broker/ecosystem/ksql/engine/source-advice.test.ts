@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
 import { describeError } from '../../../base/logger.ts'
-import { withSchemaFrame } from '../../../serde/schema-frame.ts'
+import { withSchemaFrame } from '../../../protocol/schema-frame.ts'
 import { parseStatement } from '../language/parse-statement.ts'
 import { isCatalogStatement, KsqlEngine } from './ksql-engine.ts'
 import { MemoryCluster } from './memory-cluster.ts'

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { withSchemaFrame } from '../../../serde/schema-frame.ts'
+import { withSchemaFrame } from '../../../protocol/schema-frame.ts'
 import { findMessage } from '../formats/protobuf.ts'
 import { parseStatement } from '../language/parse-statement.ts'
 import { isCatalogStatement, KsqlEngine } from './ksql-engine.ts'

@@ -1,11 +1,10 @@
-/** Maps between SQL and Connect's data model, in which `broker/serde` reads the registry's formats. */
+/** Maps between SQL and Connect's data model, in which `broker/data/serde` reads the registry's formats. */
 
 import { type Int64 } from '../../../base/int64.ts'
-import { quoteValue } from '../../../base/quoted-text.ts'
-import { formatTime, type TimeType } from '../../../serde/avro/logical-time.ts'
-import { TIME_TYPES } from '../../../serde/avro/logical-type.ts'
-import { CONNECT_TIME_TYPES, VARIABLE_DECIMAL_NAME } from '../../../serde/model/connect-types.ts'
-import { formatJavaText } from '../../../serde/model/java-text.ts'
+import { formatTime, type TimeType } from '../../../data/serde/avro/logical-time.ts'
+import { TIME_TYPES } from '../../../data/serde/avro/logical-type.ts'
+import { CONNECT_TIME_TYPES, VARIABLE_DECIMAL_NAME } from '../../../data/serde/model/connect-types.ts'
+import { formatJavaText } from '../../../data/serde/model/java-text.ts'
 import {
   isArray,
   isMap,
@@ -15,8 +14,9 @@ import {
   Struct,
   toUnsigned,
   type Value,
-} from '../../../serde/model/schema.ts'
-import { Decimal, type Rounding } from '../../../serde/values/decimal.ts'
+} from '../../../data/serde/model/schema.ts'
+import { Decimal, type Rounding } from '../../../data/serde/values/decimal.ts'
+import { quoteValue } from '../../../data/text/quoted-text.ts'
 import { findCast } from '../types/cast.ts'
 import { fitDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'

@@ -6,8 +6,8 @@
  * - `createRowReader(spec, readerOptions)`, and `createRowWriter(spec, registeredSchema?)`, which writes by the given schema.
  * - `createSchema(spec)` returns the `SchemaText` to register, and `inferColumns(schemaText, spec)` the columns of one.
  */
-import type { SchemaText } from '../../../serde/schema-codec.ts'
-import type { SchemaIdOrGuid } from '../../../serde/schema-frame.ts'
+import type { SchemaText } from '../../../data/serde/schema-codec.ts'
+import type { SchemaIdOrGuid } from '../../../protocol/schema-frame.ts'
 import type { Row, SqlField } from '../types/sql-type.ts'
 
 /** The formats of keys and values. */
@@ -49,7 +49,7 @@ export interface RegisteredSchema {
 
 /** What a reader needs besides the format. */
 export interface ReaderOptions {
-  /** Returns a schema that was fetched before. `readSchemaFrame` in `broker/serde` tells which one a record needs. */
+  /** Returns a schema that was fetched before. `readSchemaFrame` in `broker/data/serde` tells which one a record needs. */
   readonly findSchema?: ((id: SchemaIdOrGuid) => SchemaText | undefined) | undefined
   /** For each column, whether the query uses it. The others may be read as null. Default: all. */
   readonly neededColumns?: readonly boolean[] | undefined

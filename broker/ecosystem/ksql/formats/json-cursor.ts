@@ -1,3 +1,4 @@
+import { MAX_JSON_DEPTH } from '../../../data/json/json-node.ts'
 import {
   CODES,
   findStringEnd,
@@ -5,9 +6,8 @@ import {
   INVALID,
   type JsonBytes,
   skipWhitespace,
-} from '../../../serde/json-text/json-bytes.ts'
-import { MAX_JSON_DEPTH } from '../../../serde/json-text/json-node.ts'
-import { readUtf8 } from '../../../serde/values/utf8-text.ts'
+} from '../../../data/serde/json-text/json-bytes.ts'
+import { readUtf8 } from '../../../data/serde/values/utf8-text.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
 /** Reads JSON straight from bytes, so that unused values cost little and no number is rounded. Methods throw KsqlError. */

@@ -1,7 +1,7 @@
 /** Reads JSON as SQL values. A field matches its column exactly, or else in upper case. */
-import { compactJson } from '../../../serde/json-text/exact-json.ts'
-import { CODES } from '../../../serde/json-text/json-bytes.ts'
-import { shiftDecimal } from '../../../serde/values/decimal.ts'
+import { compactJson } from '../../../data/serde/json-text/exact-json.ts'
+import { CODES } from '../../../data/serde/json-text/json-bytes.ts'
+import { shiftDecimal } from '../../../data/serde/values/decimal.ts'
 import { parseDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { Row, SqlField, SqlType, SqlValue } from '../types/sql-type.ts'

@@ -1,8 +1,8 @@
 /** Records of other programs, written by avsc and protobufjs, must keep their meaning and their bytes. */
 import avro from 'avsc'
 import { describe, expect, it } from 'vitest'
-import type { SchemaText } from '../../../serde/schema-codec.ts'
-import { withSchemaFrame } from '../../../serde/schema-frame.ts'
+import type { SchemaText } from '../../../data/serde/schema-codec.ts'
+import { withSchemaFrame } from '../../../protocol/schema-frame.ts'
 import {
   arrayOf,
   BIGINT,

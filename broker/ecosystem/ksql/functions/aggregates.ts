@@ -1,7 +1,7 @@
 /** The aggregate functions. */
 import { hash } from 'node:crypto'
 import { addInt64, type Int64 } from '../../../base/int64.ts'
-import { formatDecimal, powerOfTen } from '../../../serde/values/decimal.ts'
+import { formatDecimal, powerOfTen } from '../../../data/serde/values/decimal.ts'
 import { areEqual, compareValues, identityOf, isOrdered } from '../types/compare-values.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { addExactly, checkBigint, checkDouble, checkInteger, overflowError } from '../types/overflow.ts'

@@ -1,7 +1,8 @@
 /** The functions for JSON text. Numbers keep their digits. */
-import { quoteValue } from '../../../base/quoted-text.ts'
-import { compactJson } from '../../../serde/json-text/exact-json.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../serde/json-text/json-node.ts'
+
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../data/json/json-node.ts'
+import { compactJson } from '../../../data/serde/json-text/exact-json.ts'
+import { quoteValue } from '../../../data/text/quoted-text.ts'
 import { JsonCursor } from '../formats/json-cursor.ts'
 import { createJsonWriter } from '../formats/json-writer.ts'
 import { KsqlError } from '../types/ksql-error.ts'

@@ -1,7 +1,7 @@
 /** The functions for regular expressions and URLs. */
 
-import { quoteValue } from '../../../base/quoted-text.ts'
-import { type JavaRegex } from '../../../serde/values/java-regex.ts'
+import { type JavaRegex } from '../../../data/serde/values/java-regex.ts'
+import { quoteValue } from '../../../data/text/quoted-text.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { SqlValue } from '../types/sql-type.ts'
 import { cachePatterns } from './cache-patterns.ts'

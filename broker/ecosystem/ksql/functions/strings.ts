@@ -2,7 +2,7 @@
 
 import { hash, randomUUID } from 'node:crypto'
 import { readInt64 } from '../../../base/int64.ts'
-import { quoteValue } from '../../../base/quoted-text.ts'
+import { quoteValue } from '../../../data/text/quoted-text.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { SqlValue } from '../types/sql-type.ts'
 import { untyped } from '../types/value-parts.ts'

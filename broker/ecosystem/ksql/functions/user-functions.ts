@@ -5,7 +5,7 @@
 
 import vm from 'node:vm'
 import { fieldsOf } from '../../../base/objects.ts'
-import { quoteForeign } from '../../../base/quoted-text.ts'
+import { quoteForeign } from '../../../data/text/quoted-text.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { containsType, type SqlType, type SqlValue } from '../types/sql-type.ts'
 import { BUILT_IN_FUNCTIONS } from './function-registry.ts'

@@ -1,9 +1,9 @@
 /** The routes of the query page and the dry run. `contract/stream-debug.ts` describes their answers, which are lines of JSON. */
 import { z } from 'zod'
 import { delay } from '../../../base/clock.ts'
-import { HttpError } from '../../../http/http-error.ts'
-import { jsonReply } from '../../../http/http-reply.ts'
-import type { HttpRoute } from '../../../http/http-routes.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
+import { jsonReply } from '../../../system/http/http-reply.ts'
+import type { HttpRoute } from '../../../system/http/http-routes.ts'
 import { DryRun, type DryRunRequest } from '../debug/dry-run.ts'
 import { explainDrop, inspectQuery, stateOf } from '../debug/inspect-query.ts'
 import { runSliced } from '../debug/run-sliced.ts'

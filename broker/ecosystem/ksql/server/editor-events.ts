@@ -1,8 +1,8 @@
 /** Turns answers and rows into the events of `contract/ksql.ts`. Cells are text, so that no number is rounded. */
 
 import { createHash } from 'node:crypto'
-import { type PlainCaveat } from '../../../base/caveat.ts'
 import type { Clock } from '../../../base/clock.ts'
+import { type PlainCaveat } from '../../../model/caveat.ts'
 import type { RowInfo } from '../engine/index.ts'
 import { createCellWriter } from '../formats/cell-writer.ts'
 import { formatType } from '../types/sql-type.ts'

@@ -8,7 +8,7 @@ import type { Logger } from '../../../base/logger.ts'
 import type { Runtime } from '../../../base/runtime.ts'
 import { MIB } from '../../../base/units.ts'
 import type { KafkaClient } from '../../../client/index.ts'
-import { ServiceClient } from '../../../http/service-client.ts'
+import { ServiceClient } from '../../../system/http/service-client.ts'
 import { refuseCapturedTarget } from '../engine/captured-source.ts'
 import {
   type Command,

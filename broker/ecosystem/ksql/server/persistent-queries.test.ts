@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { silentLogger } from '../../../base/logger.ts'
-import { KafkaError } from '../../../wire/kafka-error.ts'
+import { KafkaError } from '../../../protocol/kafka-error.ts'
 import { StreamsRunner } from '../../streams/index.ts'
 import { CapturedTables } from '../testing/captured-tables.ts'
 import { PersistentQueries } from './persistent-queries.ts'

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto'
 import { describeError } from '../../../base/logger.ts'
 import { waitUntil } from '../../../base/wait-until.ts'
-import { LATEST_TIMESTAMP } from '../../../wire/special-timestamps.ts'
+import { LATEST_TIMESTAMP } from '../../../protocol/special-timestamps.ts'
 import { isTemporary, type RunnerOptions, StreamsRunner, type Topology } from '../../streams/index.ts'
 import { QueryMap } from '../debug/query-map.ts'
 import { QueryWatch, SAMPLE_INTERVAL_MS } from '../debug/query-watch.ts'

@@ -1,13 +1,13 @@
-import type { ServiceRuntime } from '../../../http/service-client.ts'
-import { nullIfNotFound } from '../../../http/service-error.ts'
 import {
   RegistryClient,
   type RegistryEndpoint,
   type SubjectSchema,
   subjectPath,
-} from '../../../registry-client/registry-client.ts'
-import type { SchemaText } from '../../../serde/schema-codec.ts'
-import type { SchemaIdOrGuid } from '../../../serde/schema-frame.ts'
+} from '../../../client/registry/registry-client.ts'
+import type { SchemaText } from '../../../data/serde/schema-codec.ts'
+import type { SchemaIdOrGuid } from '../../../protocol/schema-frame.ts'
+import type { ServiceRuntime } from '../../../system/http/service-client.ts'
+import { nullIfNotFound } from '../../../system/http/service-error.ts'
 import type { SchemaRegistryAccess } from '../engine/index.ts'
 import { KsqlError, toKsqlError } from '../types/ksql-error.ts'
 import type { ClusterTopics } from './cluster-topics.ts'

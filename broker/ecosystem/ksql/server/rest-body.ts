@@ -1,9 +1,9 @@
 /** The bodies of requests and of errors. */
 import type { z } from 'zod'
-import { HttpError } from '../../../http/http-error.ts'
-import type { HttpRequest } from '../../../http/http-request.ts'
-import { InvalidSchemaError } from '../../../serde/schema-source.ts'
-import { KafkaError } from '../../../wire/kafka-error.ts'
+import { InvalidSchemaError } from '../../../data/serde/schema-source.ts'
+import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
+import type { HttpRequest } from '../../../system/http/http-request.ts'
 import { StreamsError } from '../../streams/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 

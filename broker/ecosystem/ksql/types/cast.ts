@@ -1,8 +1,8 @@
 /** Conversions between types. */
 import type { Int64 } from '../../../base/int64.ts'
 import { DAY_MS } from '../../../base/units.ts'
-import { toTimeOfDay } from '../../../serde/values/calendar.ts'
-import { decimalToDouble, shiftDecimal } from '../../../serde/values/decimal.ts'
+import { toTimeOfDay } from '../../../data/serde/values/calendar.ts'
+import { decimalToDouble, shiftDecimal } from '../../../data/serde/values/decimal.ts'
 import { checkPrecision, digitsOf, fitDecimal, parseDecimal, widenDigits } from './decimal.ts'
 import { checkBigint, checkInteger } from './overflow.ts'
 import { BIGINT, DOUBLE, isNumeric, isSameType, type SqlType, type SqlValue } from './sql-type.ts'

@@ -1,5 +1,5 @@
 /** The rules of the type DECIMAL, whose values are unscaled. */
-import { quoteValue } from '../../../base/quoted-text.ts'
+
 import {
   Decimal,
   type DecimalType,
@@ -7,7 +7,8 @@ import {
   powerOfTen,
   type Rounding,
   shiftDecimal,
-} from '../../../serde/values/decimal.ts'
+} from '../../../data/serde/values/decimal.ts'
+import { quoteValue } from '../../../data/text/quoted-text.ts'
 import { KsqlError } from './ksql-error.ts'
 import { overflowError } from './overflow.ts'
 import { decimalOf, type SqlType } from './sql-type.ts'

@@ -1,10 +1,10 @@
 /** Dates, times and timestamps as ISO 8601 text. */
 
-import { quoteValue } from '../../../base/quoted-text.ts'
 import { DAY_MS } from '../../../base/units.ts'
-import { toInstantMs } from '../../../base/zone-offset.ts'
-import { toDate, toEpochDay } from '../../../serde/values/calendar.ts'
-import { findTimeZone } from '../../../serde/values/time-zone.ts'
+import { toDate, toEpochDay } from '../../../data/serde/values/calendar.ts'
+import { findTimeZone } from '../../../data/serde/values/time-zone.ts'
+import { quoteValue } from '../../../data/text/quoted-text.ts'
+import { toInstantMs } from '../../../data/time/zone-offset.ts'
 import { KsqlError } from './ksql-error.ts'
 import { withKsqlErrors } from './with-ksql-errors.ts'
 

@@ -1,9 +1,9 @@
 /** Values as text, as CAST writes and reads them. */
 
 import { type Int64, toInt64 } from '../../../base/int64.ts'
-import { quoteValue } from '../../../base/quoted-text.ts'
-import { formatJavaFloat } from '../../../serde/model/java-text.ts'
-import { formatDecimal } from '../../../serde/values/decimal.ts'
+import { formatJavaFloat } from '../../../data/serde/model/java-text.ts'
+import { formatDecimal } from '../../../data/serde/values/decimal.ts'
+import { quoteValue } from '../../../data/text/quoted-text.ts'
 import { KsqlError } from './ksql-error.ts'
 import type { SqlType, SqlValue } from './sql-type.ts'
 import { formatTimeText } from './time-text.ts'

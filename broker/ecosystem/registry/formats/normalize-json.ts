@@ -1,5 +1,5 @@
-import { jsonStringsOr } from '../../../base/paths/json-tokens.ts'
-import { parseExactJson, sortedJson } from '../../../serde/json-text/exact-json.ts'
+import { jsonStringsOr } from '../../../data/paths/json-tokens.ts'
+import { parseExactJson, sortedJson } from '../../../data/serde/json-text/exact-json.ts'
 
 const STRINGS_AND_NUMBERS = jsonStringsOr(/-?\d[\d.e+-]*/i)
 

@@ -2,9 +2,9 @@
  * Reads and changes the tags in the text of a schema. Implements `findTags` and `POST …/tags` of Confluent's REST API.
  */
 import { z } from 'zod'
-import { compactJson } from '../../../serde/json-text/exact-json.ts'
+import { SchemaInput, type StoredSchema } from '../../../client/registry/registry-types.ts'
+import { compactJson } from '../../../data/serde/json-text/exact-json.ts'
 import { RegistryError } from '../registry-error.ts'
-import { SchemaInput, type StoredSchema } from '../registry-types.ts'
 import { applyEdits } from '../text-edit.ts'
 import { avroTargets, jsonSchemaTargets } from './json-targets.ts'
 import { protobufTargets, withMetaImport } from './protobuf-targets.ts'

@@ -1,7 +1,7 @@
 /** Checks the old and the new schema of a test case against all seven compatibility levels. */
 import { expect } from 'vitest'
-import type { CompatibilityLevel } from '../../../base/compatibility-levels.ts'
-import { COMPATIBILITY_LEVELS } from '../../../base/compatibility-levels.ts'
+import type { CompatibilityLevel } from '../../../model/compatibility-levels.ts'
+import { COMPATIBILITY_LEVELS } from '../../../model/compatibility-levels.ts'
 import { checkCompatibility } from '../check-compatibility.ts'
 import type { ParsedSchema, SchemaFormat } from '../formats/schema-format.ts'
 

@@ -1,7 +1,7 @@
 /** The open consumers. Each belongs to the login that created it, and is closed when nobody uses it. */
 import type { Clock } from '../../../base/clock.ts'
 import { SECOND_MS } from '../../../base/units.ts'
-import { HttpError } from '../../../http/http-error.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
 import type { CallContext } from '../api-call.ts'
 import type { Caller } from '../callers.ts'
 import { ProxyError } from '../proxy-error.ts'

@@ -1,11 +1,11 @@
 /** Produce in v3: a stream of records, answered by a stream of delivery reports in the same order. */
 import { z } from 'zod'
 import { MIB } from '../../../base/units.ts'
-import { HttpError } from '../../../http/http-error.ts'
-import { parseAvroSchema } from '../../../serde/avro/avro-codec.ts'
-import { nameOfType } from '../../../serde/avro/avro-type.ts'
-import { openSchemaCodec } from '../../../serde/open-schema-codec.ts'
-import { InvalidSchemaError, type SchemaType } from '../../../serde/schema-source.ts'
+import { parseAvroSchema } from '../../../data/serde/avro/avro-codec.ts'
+import { nameOfType } from '../../../data/serde/avro/avro-type.ts'
+import { openSchemaCodec } from '../../../data/serde/open-schema-codec.ts'
+import { InvalidSchemaError, type SchemaType } from '../../../data/serde/schema-source.ts'
+import { HttpError } from '../../../system/http/http-error.ts'
 import {
   type ApiCall,
   type CallContext,

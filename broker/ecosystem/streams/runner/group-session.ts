@@ -11,7 +11,7 @@ import {
   type TopicPartition,
   type TransactionalGroup,
 } from '../../../client/index.ts'
-import { KafkaError } from '../../../wire/kafka-error.ts'
+import { KafkaError } from '../../../protocol/kafka-error.ts'
 import { decodeMetadata } from '../order/offset-metadata.ts'
 import { TaskClock } from '../order/task-clock.ts'
 import type { Subtopology } from '../topology.ts'

@@ -2,7 +2,7 @@
 
 import type { Clock } from '../../../base/clock.ts'
 import type { KafkaClient } from '../../../client/index.ts'
-import { encodeBatch } from '../../../wire/record-batch-records.ts'
+import { encodeBatch } from '../../../protocol/record-batch-records.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { WrittenRecord } from '../task/task-context.ts'
 import type { RunContext } from './runner-types.ts'

@@ -1,15 +1,15 @@
 /** Avro, Protobuf and JSON Schema in Confluent's wire format. Values have the shape of the JSON that the app shows for them. */
 
 import { describeError } from '../../../base/logger.ts'
-import { nullIfNotFound } from '../../../http/service-error.ts'
-import { findSchemasOfId } from '../../../registry-client/find-schemas-of-id.ts'
-import { findSubject } from '../../../registry-client/find-subject.ts'
-import type { RegistryClient, SubjectSchema } from '../../../registry-client/registry-client.ts'
-import { findRuleRefusal, withConditions } from '../../../registry-client/write-rules.ts'
-import { parseExactly, stringifyExactly } from '../../../serde/json-text/exact-json.ts'
-import { PayloadError } from '../../../serde/payload-error.ts'
-import type { SchemaCodec, SchemaText } from '../../../serde/schema-codec.ts'
-import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../serde/schema-frame.ts'
+import { findSchemasOfId } from '../../../client/registry/find-schemas-of-id.ts'
+import { findSubject } from '../../../client/registry/find-subject.ts'
+import type { RegistryClient, SubjectSchema } from '../../../client/registry/registry-client.ts'
+import { findRuleRefusal, withConditions } from '../../../client/registry/write-rules.ts'
+import { PayloadError } from '../../../data/payload-error.ts'
+import { parseExactly, stringifyExactly } from '../../../data/serde/json-text/exact-json.ts'
+import type { SchemaCodec, SchemaText } from '../../../data/serde/schema-codec.ts'
+import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../protocol/schema-frame.ts'
+import { nullIfNotFound } from '../../../system/http/service-error.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { RegistrySchemaOptions, Serde, SerdeUse } from './serde.ts'
 
@@ -124,7 +124,7 @@ export class RegistrySerde<T> implements Serde<T> {
 
   async #openCodec(schema: SchemaText): Promise<SchemaCodec> {
     // The parsers are large, so they are loaded at first use.
-    const { openSchemaCodec } = await import('../../../serde/open-schema-codec.ts')
+    const { openSchemaCodec } = await import('../../../data/serde/open-schema-codec.ts')
     return openSchemaCodec(schema, { message: this.#options.message })
   }
 }

@@ -1,7 +1,7 @@
 /** The built-in serdes. Numbers and windowed keys have the formats of Java's serdes. */
 import { readClampedInt64, readInt64, writeInt64 } from '../../../base/int64.ts'
-import { parseExactly, stringifyExactly } from '../../../serde/json-text/exact-json.ts'
-import { readAnyText, readUtf8, writeAnyText } from '../../../serde/values/utf8-text.ts'
+import { parseExactly, stringifyExactly } from '../../../data/serde/json-text/exact-json.ts'
+import { readAnyText, readUtf8, writeAnyText } from '../../../data/serde/values/utf8-text.ts'
 import type { Windowed } from '../records.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { Serde } from './serde.ts'

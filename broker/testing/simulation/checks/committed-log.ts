@@ -4,9 +4,9 @@
  */
 import { assert } from '../../../base/assert.ts'
 import type { Int64 } from '../../../base/int64.ts'
-import { decodeMarker } from '../../../wire/control-record.ts'
-import type { BatchHeader } from '../../../wire/record-batch.ts'
-import { decodeRecords } from '../../../wire/record-batch-records.ts'
+import { decodeMarker } from '../../../protocol/control-record.ts'
+import type { BatchHeader } from '../../../protocol/record-batch.ts'
+import { decodeRecords } from '../../../protocol/record-batch-records.ts'
 import type { StoredBatch } from './read-batches.ts'
 
 /** A committed record. A record outside a transaction is `committed` from the start. */

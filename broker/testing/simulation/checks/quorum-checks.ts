@@ -1,12 +1,12 @@
 /** The invariants of the metadata quorum. The checks replay the committed records into an image of their own. */
 import { isDeepStrictEqual } from 'node:util'
 import { assert } from '../../../base/assert.ts'
-import type { Controller } from '../../../controller/controller.ts'
-import { ClusterImage, ImageChanges } from '../../../metadata/cluster-image.ts'
-import { imageToRecords } from '../../../metadata/image-records.ts'
-import { decodeMetadataBatches } from '../../../metadata/metadata-batches.ts'
-import { replay } from '../../../metadata/replay.ts'
-import { NO_LEADER, type PartitionImage, type TopicImage } from '../../../metadata/topics.ts'
+import type { Controller } from '../../../server/controller/controller.ts'
+import { ClusterImage, ImageChanges } from '../../../server/metadata/cluster-image.ts'
+import { imageToRecords } from '../../../server/metadata/image-records.ts'
+import { decodeMetadataBatches } from '../../../server/metadata/metadata-batches.ts'
+import { replay } from '../../../server/metadata/replay.ts'
+import { NO_LEADER, type PartitionImage, type TopicImage } from '../../../server/metadata/topics.ts'
 import type { World } from '../world/world.ts'
 import { readBatches, type StoredBatch } from './read-batches.ts'
 

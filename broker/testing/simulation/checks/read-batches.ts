@@ -1,6 +1,6 @@
 import { KIB } from '../../../base/units.ts'
-import type { PartitionLog } from '../../../log/partition-log.ts'
-import { type BatchHeader, splitBatches } from '../../../wire/record-batch.ts'
+import { type BatchHeader, splitBatches } from '../../../protocol/record-batch.ts'
+import type { PartitionLog } from '../../../server/log/partition-log.ts'
 
 const READ_BYTES = 64 * KIB
 

@@ -3,13 +3,13 @@
  * completes the joins that it has caused, so no response depends on a timeout.
  */
 
-import { encodeConsumerAssignment, encodeConsumerSubscription } from '#broker/wire/consumer-protocol'
-import { describeGroups } from '#broker/wire/generated/describe-groups'
-import { heartbeat } from '#broker/wire/generated/heartbeat'
-import { joinGroup } from '#broker/wire/generated/join-group'
-import { leaveGroup } from '#broker/wire/generated/leave-group'
-import { syncGroup } from '#broker/wire/generated/sync-group'
-import { errorCode } from '#broker/wire/kafka-error'
+import { encodeConsumerAssignment, encodeConsumerSubscription } from '#broker/protocol/consumer-protocol'
+import { describeGroups } from '#broker/protocol/generated/describe-groups'
+import { heartbeat } from '#broker/protocol/generated/heartbeat'
+import { joinGroup } from '#broker/protocol/generated/join-group'
+import { leaveGroup } from '#broker/protocol/generated/leave-group'
+import { syncGroup } from '#broker/protocol/generated/sync-group'
+import { errorCode } from '#broker/protocol/kafka-error'
 import { createTopic, waitForGroupLog } from '../fixtures.ts'
 import { waitUntil } from '../peer.ts'
 import type { Message } from '../request-shapes.ts'

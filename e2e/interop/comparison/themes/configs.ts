@@ -1,8 +1,8 @@
 /** Changes and describes the configs of topics, groups and client metrics. Those that affect other sequences are only validated. */
-import { alterConfigs } from '#broker/wire/generated/alter-configs'
-import { describeConfigs } from '#broker/wire/generated/describe-configs'
-import { incrementalAlterConfigs } from '#broker/wire/generated/incremental-alter-configs'
-import { listConfigResources } from '#broker/wire/generated/list-config-resources'
+import { alterConfigs } from '#broker/protocol/generated/alter-configs'
+import { describeConfigs } from '#broker/protocol/generated/describe-configs'
+import { incrementalAlterConfigs } from '#broker/protocol/generated/incremental-alter-configs'
+import { listConfigResources } from '#broker/protocol/generated/list-config-resources'
 import { createTopic } from '../fixtures.ts'
 import type { Theme } from '../sequence.ts'
 import { createMetadataActions } from './metadata-actions.ts'

@@ -2,13 +2,13 @@
  * A consumer group (KIP-848). Several members use the range assignor, because the uniform assignor follows the order
  * of random topic ids. Kafka resolves a pattern in the background, so its member has a group of its own.
  */
-import { encodeConsumerAssignment, encodeConsumerSubscription } from '#broker/wire/consumer-protocol'
-import { consumerGroupDescribe } from '#broker/wire/generated/consumer-group-describe'
-import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
-import { heartbeat } from '#broker/wire/generated/heartbeat'
-import { joinGroup } from '#broker/wire/generated/join-group'
-import { leaveGroup } from '#broker/wire/generated/leave-group'
-import { syncGroup } from '#broker/wire/generated/sync-group'
+import { encodeConsumerAssignment, encodeConsumerSubscription } from '#broker/protocol/consumer-protocol'
+import { consumerGroupDescribe } from '#broker/protocol/generated/consumer-group-describe'
+import { consumerGroupHeartbeat } from '#broker/protocol/generated/consumer-group-heartbeat'
+import { heartbeat } from '#broker/protocol/generated/heartbeat'
+import { joinGroup } from '#broker/protocol/generated/join-group'
+import { leaveGroup } from '#broker/protocol/generated/leave-group'
+import { syncGroup } from '#broker/protocol/generated/sync-group'
 import { createTopic, waitForGroupLog } from '../fixtures.ts'
 import { waitUntil } from '../peer.ts'
 import type { Action, Sequence, Theme, Topic } from '../sequence.ts'

@@ -1,5 +1,5 @@
 /** Short forms of the actions that need nothing from the response. */
-import type { AnyApiCodec } from '#broker/wire/codec'
+import type { AnyApiCodec } from '#broker/protocol/codec'
 import type { Message } from '../request-shapes.ts'
 import type { Action, SendOptions, Sequence } from '../sequence.ts'
 

@@ -1,14 +1,14 @@
 /** Writes, reads and deletes records, with idempotent producers and fetch sessions. */
 
-import { deleteRecords } from '#broker/wire/generated/delete-records'
-import { deleteTopics } from '#broker/wire/generated/delete-topics'
-import { describeProducers } from '#broker/wire/generated/describe-producers'
-import { fetch } from '#broker/wire/generated/fetch'
-import { initProducerId } from '#broker/wire/generated/init-producer-id'
-import { listOffsets } from '#broker/wire/generated/list-offsets'
-import { offsetForLeaderEpoch } from '#broker/wire/generated/offset-for-leader-epoch'
-import { produce } from '#broker/wire/generated/produce'
-import { BATCH_FIELD_POSITIONS, writeCrc } from '#broker/wire/record-batch'
+import { deleteRecords } from '#broker/protocol/generated/delete-records'
+import { deleteTopics } from '#broker/protocol/generated/delete-topics'
+import { describeProducers } from '#broker/protocol/generated/describe-producers'
+import { fetch } from '#broker/protocol/generated/fetch'
+import { initProducerId } from '#broker/protocol/generated/init-producer-id'
+import { listOffsets } from '#broker/protocol/generated/list-offsets'
+import { offsetForLeaderEpoch } from '#broker/protocol/generated/offset-for-leader-epoch'
+import { produce } from '#broker/protocol/generated/produce'
+import { BATCH_FIELD_POSITIONS, writeCrc } from '#broker/protocol/record-batch'
 import {
   createBatch,
   createTopic,

@@ -1,7 +1,7 @@
 /** A Streams group (KIP-1071) with one member and no internal topics, which Kafka would create in the background. */
-import { streamsGroupDescribe } from '#broker/wire/generated/streams-group-describe'
-import { streamsGroupHeartbeat } from '#broker/wire/generated/streams-group-heartbeat'
-import { streamsGroupTopologyDescriptionUpdate } from '#broker/wire/generated/streams-group-topology-description-update'
+import { streamsGroupDescribe } from '#broker/protocol/generated/streams-group-describe'
+import { streamsGroupHeartbeat } from '#broker/protocol/generated/streams-group-heartbeat'
+import { streamsGroupTopologyDescriptionUpdate } from '#broker/protocol/generated/streams-group-topology-description-update'
 import { createTopic } from '../fixtures.ts'
 import type { Theme } from '../sequence.ts'
 import { createGroupActions } from './group-actions.ts'

@@ -1,18 +1,18 @@
 /** Transactions in the old and the new protocol (KIP-890), with stale epochs and steps in the wrong order. */
 
-import { addOffsetsToTxn } from '#broker/wire/generated/add-offsets-to-txn'
-import { addPartitionsToTxn } from '#broker/wire/generated/add-partitions-to-txn'
-import { describeProducers } from '#broker/wire/generated/describe-producers'
-import { describeTransactions } from '#broker/wire/generated/describe-transactions'
-import { endTxn } from '#broker/wire/generated/end-txn'
-import { fetch } from '#broker/wire/generated/fetch'
-import { initProducerId } from '#broker/wire/generated/init-producer-id'
-import { listOffsets } from '#broker/wire/generated/list-offsets'
-import { listTransactions } from '#broker/wire/generated/list-transactions'
-import { offsetFetch } from '#broker/wire/generated/offset-fetch'
-import { produce } from '#broker/wire/generated/produce'
-import { txnOffsetCommit } from '#broker/wire/generated/txn-offset-commit'
-import { writeTxnMarkers } from '#broker/wire/generated/write-txn-markers'
+import { addOffsetsToTxn } from '#broker/protocol/generated/add-offsets-to-txn'
+import { addPartitionsToTxn } from '#broker/protocol/generated/add-partitions-to-txn'
+import { describeProducers } from '#broker/protocol/generated/describe-producers'
+import { describeTransactions } from '#broker/protocol/generated/describe-transactions'
+import { endTxn } from '#broker/protocol/generated/end-txn'
+import { fetch } from '#broker/protocol/generated/fetch'
+import { initProducerId } from '#broker/protocol/generated/init-producer-id'
+import { listOffsets } from '#broker/protocol/generated/list-offsets'
+import { listTransactions } from '#broker/protocol/generated/list-transactions'
+import { offsetFetch } from '#broker/protocol/generated/offset-fetch'
+import { produce } from '#broker/protocol/generated/produce'
+import { txnOffsetCommit } from '#broker/protocol/generated/txn-offset-commit'
+import { writeTxnMarkers } from '#broker/protocol/generated/write-txn-markers'
 import {
   createBatch,
   createTopic,

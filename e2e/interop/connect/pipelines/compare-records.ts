@@ -1,9 +1,5 @@
 /** Compares the records of two connectors byte for byte, apart from clocks, positions and the version. */
-import {
-  getJsonProperty,
-  type JsonNode,
-  parseJsonNode,
-} from '../../../../broker/serde/json-text/json-node.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../broker/data/json/json-node.ts'
 
 /** The parts are text. Null is a missing key or value, as in a tombstone. */
 export interface SeenRecord {

@@ -5,7 +5,7 @@
  */
 
 import { countOf } from '#broker/base/count-of'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import {
   type BalancePlan,
   type BalanceRequest,

@@ -1,10 +1,10 @@
 /** Compares what applies to a whole cluster: the default compatibility level of its registry, and its broker configs. */
 
 import { describeError } from '#broker/base/logger'
-import { brokerConfigs } from '#broker/config/broker-configs'
-import { nullIfStatus } from '#broker/http/service-error'
-import type { OpenFields } from '#broker/registry-client/open-fields'
-import { readSubjectSettings } from '#broker/registry-client/subject-settings'
+import type { OpenFields } from '#broker/client/registry/open-fields'
+import { readSubjectSettings } from '#broker/client/registry/subject-settings'
+import { brokerConfigs } from '#broker/server/config/broker-configs'
+import { nullIfStatus } from '#broker/system/http/service-error'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import type { ClusterDifference } from '#contract/config-files'
 import { findBrokerValue, normalize } from '../../shared/cluster/config-values.ts'

@@ -1,8 +1,8 @@
 /** "Make a local copy". It only adds, and fills only empty topics, so a second run continues the first. */
 
 import { describeError } from '#broker/base/logger'
-import { MAX_PARALLEL_SUBJECTS } from '#broker/registry-client/subject-batch'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { MAX_PARALLEL_SUBJECTS } from '#broker/client/registry/subject-batch'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { AppServices } from '#contract'
 import { listMessages } from '#contract/caveat'
 import { type ClusterChange, getChangedObjectName, getConfirmationText, MAX_CHANGES } from '#contract/changes'

@@ -1,7 +1,7 @@
 /** Reads the same objects of two clusters. A kind that one side cannot give is left out of both, because it would look deleted. */
 
-import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
+import { formatNames } from '#broker/data/text/format-names'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import { ObjectKind, type ObjectScope } from '#contract/config-files'
 import { toAppError, withAppErrors } from '../../shared/cluster/cluster-access.ts'

@@ -1,16 +1,16 @@
 /** Finds and copies schemas between two registries, which number the same schema differently. */
 import pLimit from 'p-limit'
-import { nullIfStatus } from '#broker/http/service-error'
-import { listSubjects } from '#broker/registry-client/list-subjects'
-import { haveSameFields, type OpenFields } from '#broker/registry-client/open-fields'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/registry-client/subject-batch'
+import { listSubjects } from '#broker/client/registry/list-subjects'
+import { haveSameFields, type OpenFields } from '#broker/client/registry/open-fields'
+import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
 import {
   NO_SETTINGS,
   type SubjectSettings,
   writeSubjectSettings,
-} from '#broker/registry-client/subject-settings'
-import { addVersion, describeLoss, findVersion } from '#broker/registry-client/subject-versions'
-import { type WholeSchema, withoutInheriting } from '#broker/registry-client/whole-schema'
+} from '#broker/client/registry/subject-settings'
+import { addVersion, describeLoss, findVersion } from '#broker/client/registry/subject-versions'
+import { type WholeSchema, withoutInheriting } from '#broker/client/registry/whole-schema'
+import { nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import type { SchemaReference } from '#contract/schemas'
 import type { RegistryReader } from '../../shared/payloads/registry-reader.ts'

@@ -5,7 +5,7 @@ import {
   type OpenFields,
   toComparable,
   withoutFields,
-} from '#broker/registry-client/open-fields'
+} from '#broker/client/registry/open-fields'
 import type { ClusterDifference } from '#contract/config-files'
 import type { SchemaState } from '../cluster-state.ts'
 

@@ -1,8 +1,8 @@
 /** Describes the schemas of the source in the terms of the target's registry. */
 import { isDeepStrictEqual } from 'node:util'
-import { formatNames } from '#broker/base/format-names'
-import { haveSameFields, type OpenFields } from '#broker/registry-client/open-fields'
-import { MAX_PARALLEL_SUBJECTS } from '#broker/registry-client/subject-batch'
+import { haveSameFields, type OpenFields } from '#broker/client/registry/open-fields'
+import { MAX_PARALLEL_SUBJECTS } from '#broker/client/registry/subject-batch'
+import { formatNames } from '#broker/data/text/format-names'
 import { inParallel } from '../../shared/runtime/in-parallel.ts'
 import type { ClusterState, SchemaState } from '../cluster-state.ts'
 import { sortByReferences } from '../diff-states.ts'

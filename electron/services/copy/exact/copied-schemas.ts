@@ -1,23 +1,23 @@
 /** Collects the subjects that the topics and the records of a copy use, with all versions and references. */
 import { z } from 'zod'
-import { formatNames } from '#broker/base/format-names'
 import { fieldsOf } from '#broker/base/objects'
 import { LONG_BYTES } from '#broker/base/units'
-import { findServiceError, nullIfNotFound } from '#broker/http/service-error'
-import { CopyManifest, MAX_COPY_SCHEMAS } from '#broker/node/loupe-file/copy-manifest'
-import { listCandidates, rankSubject } from '#broker/registry-client/find-schemas-in-topic'
-import { withoutFields } from '#broker/registry-client/open-fields'
-import { type RegistryClient, subjectPath } from '#broker/registry-client/registry-client'
-import { qualifyReferences } from '#broker/registry-client/subject-name'
-import { NO_SETTINGS, readSubjectSettings, readUnusualMode } from '#broker/registry-client/subject-settings'
+import { listCandidates, rankSubject } from '#broker/client/registry/find-schemas-in-topic'
+import { withoutFields } from '#broker/client/registry/open-fields'
+import { type RegistryClient, subjectPath } from '#broker/client/registry/registry-client'
+import { qualifyReferences } from '#broker/client/registry/subject-name'
+import { NO_SETTINGS, readSubjectSettings, readUnusualMode } from '#broker/client/registry/subject-settings'
 import {
   listUnknownFields,
   SchemaReply,
   VersionReply,
   type WholeSchema,
-} from '#broker/registry-client/whole-schema'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import type { RecordView } from '#broker/wire/record'
+} from '#broker/client/registry/whole-schema'
+import { formatNames } from '#broker/data/text/format-names'
+import type { RecordView } from '#broker/protocol/record'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { CopyManifest, MAX_COPY_SCHEMAS } from '#broker/server/loupe-file/copy-manifest'
+import { findServiceError, nullIfNotFound } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import { describeLeftSettings } from '../../shared/payloads/left-settings.ts'
 import { findSchemaPayload } from '../../shared/payloads/schema-payload.ts'

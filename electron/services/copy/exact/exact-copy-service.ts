@@ -1,7 +1,7 @@
 /**
  * The methods of the `exactCopy` service that read a source. A worker thread does the work, and keeps the plans.
  *
- * The thread reads stored batches into a `.loupe` file (`broker/node/loupe-file/`). `broker/launch/load-copy.ts` then
+ * The thread reads stored batches into a `.loupe` file (`broker/server/loupe-file/`). `broker/launch/load-copy.ts` then
  * has the brokers of a local cluster append them at their original offsets.
  */
 import fs from 'node:fs'

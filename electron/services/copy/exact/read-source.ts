@@ -2,14 +2,14 @@
 import type { GroupDescription, KafkaError } from '#broker'
 import { int64ToJson } from '#broker/base/int64'
 import { throwFirstError } from '#broker/client/failures'
-import { CONFIG_SOURCES } from '#broker/config/definition'
-import { topicConfigs } from '#broker/config/topic-configs'
+import { CONFIG_SOURCES } from '#broker/server/config/definition'
+import { topicConfigs } from '#broker/server/config/topic-configs'
 import {
   type CopyManifest,
   canCopyConfig,
   canCopyTopic,
   MAX_COPY_PARTITIONS,
-} from '#broker/node/loupe-file/copy-manifest'
+} from '#broker/server/loupe-file/copy-manifest'
 import { AppError } from '#contract/errors'
 import { readGroupsWithOffsets } from '../../shared/offsets/group-offsets.ts'
 import { type Reading, SourceLog, type SourceTopic } from './source-log.ts'

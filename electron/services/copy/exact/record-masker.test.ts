@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { listSeeds } from '#broker/testing/case-counts'
 import { DEFAULT_SETTINGS } from '#contract/settings'
 import samples from '../../../testing/plain-samples/samples.json' with { type: 'json' }

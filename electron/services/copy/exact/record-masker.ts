@@ -6,12 +6,12 @@
 import { randomBytes } from 'node:crypto'
 import { assert } from '#broker/base/assert'
 import { readInt64 } from '#broker/base/int64'
-import { MASK } from '#broker/base/mask'
-import { ValueView } from '#broker/base/paths/value-view'
-import { readSchemaFrame, SCHEMA_HEADERS } from '#broker/serde/schema-frame'
-import { readText } from '#broker/serde/text-decoder'
-import { isVendorKey } from '#broker/serde/vendor-frame'
-import type { RecordHeader, RecordView } from '#broker/wire/record'
+import { ValueView } from '#broker/data/paths/value-view'
+import { readText } from '#broker/data/serde/text-decoder'
+import { isVendorKey } from '#broker/data/serde/vendor-frame'
+import { MASK } from '#broker/data/text/mask'
+import type { RecordHeader, RecordView } from '#broker/protocol/record'
+import { readSchemaFrame, SCHEMA_HEADERS } from '#broker/protocol/schema-frame'
 import {
   type CopyPlace,
   type MaskingChoices,

@@ -1,8 +1,8 @@
 /** The names of fields that a schema defines. They are no data, because the copy contains the schema. */
 
 import { isObject } from '#broker/base/objects'
-import { BYTE_MARKS } from '#broker/base/paths/byte-marks'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { BYTE_MARKS } from '#broker/data/paths/byte-marks'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
 import { isDecoder } from '../../shared/payloads/decoder-plugin.ts'
 import { openOwnCodec } from '../../shared/payloads/payload-format.ts'
 import type { OpenPart } from '../unknown-bytes.ts'

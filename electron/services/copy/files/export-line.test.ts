@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { CSV_HEADER } from '#contract/logic/records/record-text'
 import { createRowReader } from '../../../testing/row-reader.ts'

@@ -1,10 +1,10 @@
 /** Converts records to the lines of an export. */
 
 import { int64ToJson } from '#broker/base/int64'
-import { MASK } from '#broker/base/mask'
-import type { MaskContext, Masker } from '#broker/serde/masker'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { isJson, readText } from '#broker/serde/text-decoder'
+import type { MaskContext, Masker } from '#broker/data/masking/masker'
+import { isJson, readText } from '#broker/data/serde/text-decoder'
+import { MASK } from '#broker/data/text/mask'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import type { FileTarget } from '#contract/copy'
 import {
   recordAsCsv,

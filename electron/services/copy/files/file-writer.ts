@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { open, rm, truncate } from 'node:fs/promises'
-import { rename } from '#broker/files/held-files'
+import { rename } from '#broker/system/files/held-files'
 import type { FileTarget } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { CSV_HEADER } from '#contract/logic/records/record-text'

@@ -1,11 +1,11 @@
 /** Encodes the text of a file with a schema. Where the file does not tell the type of a value, the schema decides. */
 
-import { findJsonRoot, findJsonValue, type JsonSpan, readJsonScalar } from '#broker/base/paths/json-outline'
-import { listChildren } from '#broker/base/paths/wrappers'
-import { quoteValue } from '#broker/base/quoted-text'
-import type { AvroType } from '#broker/serde/avro/avro-type'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { isJson } from '#broker/serde/text-decoder'
+import { findJsonRoot, findJsonValue, type JsonSpan, readJsonScalar } from '#broker/data/paths/json-outline'
+import { listChildren } from '#broker/data/paths/wrappers'
+import type { AvroType } from '#broker/data/serde/avro/avro-type'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { isJson } from '#broker/data/serde/text-decoder'
+import { quoteValue } from '#broker/data/text/quoted-text'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { tryEncodeText } from '../../shared/payloads/encode-text.ts'
 import { isBase64, listReadings } from './column-types.ts'

@@ -1,8 +1,8 @@
 /** Chooses the format in which an import writes the text of a file. */
-import { chooseAvroType } from '#broker/serde/avro/plain-avro'
-import { CHARACTER_SET_CODECS } from '#broker/serde/formats/character-sets'
-import { isInternalFormat } from '#broker/serde/formats/internal-records'
-import { isJson, readText } from '#broker/serde/text-decoder'
+import { chooseAvroType } from '#broker/data/serde/avro/plain-avro'
+import { CHARACTER_SET_CODECS } from '#broker/data/serde/formats/character-sets'
+import { isInternalFormat } from '#broker/data/serde/formats/internal-records'
+import { isJson, readText } from '#broker/data/serde/text-decoder'
 import type { TopicTarget } from '#contract/copy'
 import { describeFormat, type PayloadFormat } from '#contract/payload-formats'
 import { type TextEncoding, tryEncodeText } from '../../shared/payloads/encode-text.ts'

@@ -1,14 +1,14 @@
 /** Splits plain lines, JSON lines and JSON documents into rows. Numbers and nested values keep their exact text. */
 
+import { findJsonError } from '#broker/data/json/json-node'
+import { JsonSplitter } from '#broker/data/json/json-splitter'
 import {
   findJsonRoot,
   type JsonSpan,
   listJsonChildren,
   readJsonScalar,
-} from '#broker/base/paths/json-outline'
-import { findJsonError } from '#broker/serde/json-text/json-node'
-import { JsonSplitter } from '#broker/serde/json-text/json-splitter'
-import { isJson } from '#broker/serde/text-decoder'
+} from '#broker/data/paths/json-outline'
+import { isJson } from '#broker/data/serde/text-decoder'
 import { lineNumberAt } from '#contract/logic/text/text-file'
 import { type Cell, type FileRow, INVALID_TEXT_PROBLEM, removeJsonLayout } from './file-rows.ts'
 import { checkRowLength, type TextReader } from './text-reader.ts'

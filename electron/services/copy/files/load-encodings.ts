@@ -1,9 +1,9 @@
 /** Finds the schemas with which an import encodes text. */
 
-import { findSubject } from '#broker/registry-client/find-subject'
-import { withConditions } from '#broker/registry-client/write-rules'
-import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { findSubject } from '#broker/client/registry/find-subject'
+import { withConditions } from '#broker/client/registry/write-rules'
+import { parseAvroSchema } from '#broker/data/serde/avro/avro-codec'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import type { TopicTarget } from '#contract/copy'
 import { MAX_RECORD_TYPES } from '#contract/producing'
 import type { PartPlan } from '#contract/write-plan'

@@ -1,6 +1,6 @@
 /** Detects the format of a file, and opens its rows. */
 import path from 'node:path'
-import { isJson } from '#broker/serde/text-decoder'
+import { isJson } from '#broker/data/serde/text-decoder'
 import type { FileSource, ImportFormat } from '#contract/copy'
 import { AppError, listChoices } from '#contract/errors'
 import { FORMAT_LABELS } from '#contract/logic/copies/file-layout'

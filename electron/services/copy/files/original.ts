@@ -4,7 +4,7 @@
  */
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import type { FileTarget } from '#contract/copy'
 import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
 import { restoreCsvText } from '#contract/logic/text/csv-text'

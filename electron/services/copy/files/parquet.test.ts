@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { MIB } from '#broker/base/units'
-import { quotePath } from '#broker/ecosystem/parquet'
+import { quotePath } from '#broker/system/files/parquet'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { convertToParquet, readParquet, requireDuckDb } from './parquet.ts'
 

@@ -11,7 +11,7 @@ import {
   streamTexts,
   warnOfRoundedColumnsSql,
   writeLargeParquetSql,
-} from '#broker/ecosystem/parquet'
+} from '#broker/system/files/parquet'
 import { AppError } from '#contract/errors'
 import { classifySqlType, formatValueAsJson, quoteIdentifier } from '#contract/logic/sql/sql-text'
 import type { Cell, FileRow, FileRows } from './file-rows.ts'

@@ -3,9 +3,9 @@
  * That format is the one in which the original bytes show the exported text, as its checksum proves.
  */
 
-import { isInternalFormat } from '#broker/serde/formats/internal-records'
-import { ConnectEnvelopeCodec } from '#broker/serde/model/connect-envelope'
-import { isJson } from '#broker/serde/text-decoder'
+import { isInternalFormat } from '#broker/data/serde/formats/internal-records'
+import { ConnectEnvelopeCodec } from '#broker/data/serde/model/connect-envelope'
+import { isJson } from '#broker/data/serde/text-decoder'
 import { restoreCsvText } from '#contract/logic/text/csv-text'
 import { describeFormat, FormatName, type PayloadFormat } from '#contract/payload-formats'
 import { type TextEncoding, tryEncodeText } from '../../shared/payloads/encode-text.ts'

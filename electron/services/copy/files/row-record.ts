@@ -2,9 +2,9 @@
 
 import { isUtf8 } from 'node:buffer'
 import { int64FromJson } from '#broker/base/int64'
-import { quoteValue } from '#broker/base/quoted-text'
-import { isJson } from '#broker/serde/text-decoder'
-import type { RecordHeader } from '#broker/wire/record'
+import { isJson } from '#broker/data/serde/text-decoder'
+import { quoteValue } from '#broker/data/text/quoted-text'
+import type { RecordHeader } from '#broker/protocol/record'
 import type { ColumnMapping } from '#contract/copy'
 import { normalizeColumnName } from '#contract/logic/text/text-table'
 import { NANOS_PER_MS, parseEpoch, parseIsoTimeMs } from '#contract/logic/time/record-time'

@@ -4,8 +4,8 @@ import {
   type JsonSpan,
   listJsonChildren,
   readJsonScalar,
-} from '#broker/base/paths/json-outline'
-import { isJson } from '#broker/serde/text-decoder'
+} from '#broker/data/paths/json-outline'
+import { isJson } from '#broker/data/serde/text-decoder'
 import { BadRecordError } from '../source-record.ts'
 import { type Cell, type Cells, type FileRow, type GoodRow, toJsonObject } from './file-rows.ts'
 import { readJsonCells, readNestedCells } from './json-rows.ts'

@@ -1,16 +1,16 @@
 /** Says which values a field of Connect's model allows, by its type and its logical name. */
 
 import { fieldsOf } from '#broker/base/objects'
-import type { ValueView } from '#broker/base/paths/value-view'
-import { isUnavailableJson, UNAVAILABLE_PARAMETER } from '#broker/base/unavailable-value'
 import { DAY_MS } from '#broker/base/units'
+import type { ValueView } from '#broker/data/paths/value-view'
 import {
   CONNECT_TIME_TYPES,
   DECIMAL_NAME,
   readDecimalParameters,
   VARIABLE_DECIMAL_NAME,
-} from '#broker/serde/model/connect-types'
-import { isJson } from '#broker/serde/text-decoder'
+} from '#broker/data/serde/model/connect-types'
+import { isJson } from '#broker/data/serde/text-decoder'
+import { isUnavailableJson, UNAVAILABLE_PARAMETER } from '#broker/data/text/unavailable-value'
 
 export const UUID_NAME = 'io.debezium.data.Uuid'
 

@@ -1,11 +1,11 @@
 /** A record while the rules change it. A part that no rule changes keeps its bytes. */
 
 import type { Int64 } from '#broker/base/int64'
-import { MASK } from '#broker/base/mask'
-import type { InnerParts } from '#broker/serde/inner-bytes'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { isJson } from '#broker/serde/text-decoder'
-import type { RecordHeader } from '#broker/wire/record'
+import type { InnerParts } from '#broker/data/serde/inner-bytes'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { isJson } from '#broker/data/serde/text-decoder'
+import { MASK } from '#broker/data/text/mask'
+import type { RecordHeader } from '#broker/protocol/record'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { findFileCodec } from '../exact/schema-names.ts'
 import type { PayloadReader } from '../payload-reader.ts'

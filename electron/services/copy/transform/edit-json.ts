@@ -1,7 +1,7 @@
 /** Changes the values that a `ValueView` has found. All other values keep their exact text. */
 
-import { ANY_CHILD, isIndex, type PathOptions, type ValueView } from '#broker/base/paths/value-view'
-import type { JsonNode } from '#broker/serde/json-text/json-node'
+import type { JsonNode } from '#broker/data/json/json-node'
+import { ANY_CHILD, isIndex, type PathOptions, type ValueView } from '#broker/data/paths/value-view'
 
 export class JsonEdit {
   readonly #root: ValueView

@@ -2,11 +2,11 @@
 
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { fieldsOf, isObject } from '#broker/base/objects'
-import type { ValueView } from '#broker/base/paths/value-view'
-import { DECIMAL_NAME } from '#broker/serde/model/connect-types'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { resolveReference, type TextSchema } from '#broker/serde/text-schema'
-import { Decimal } from '#broker/serde/values/decimal'
+import type { ValueView } from '#broker/data/paths/value-view'
+import { DECIMAL_NAME } from '#broker/data/serde/model/connect-types'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { resolveReference, type TextSchema } from '#broker/data/serde/text-schema'
+import { Decimal } from '#broker/data/serde/values/decimal'
 import { ConnectField, UUID_NAME } from './connect-field.ts'
 
 /** Each record repeats its schema, and a topic has few different ones. */

@@ -1,6 +1,6 @@
 /** Finds the fields that a mask, a hash or a removal means. Unlike a filter, such a rule must leave no copy of its field. */
-import { ANY_CHILD, isIndex, type PathOptions, type ValueView } from '#broker/base/paths/value-view'
-import { EVENT_FIELD, readOperation } from '#broker/base/paths/wrappers'
+import { ANY_CHILD, isIndex, type PathOptions, type ValueView } from '#broker/data/paths/value-view'
+import { EVENT_FIELD, readOperation } from '#broker/data/paths/wrappers'
 
 const OTHER_ROWS: Readonly<Record<string, string>> = { before: 'after', after: 'before' }
 

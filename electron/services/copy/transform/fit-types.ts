@@ -3,10 +3,10 @@
  * those of earlier copies. Any other gives way to the first substitute that fits.
  */
 
-import { ValueView } from '#broker/base/paths/value-view'
-import { isUnavailableJson } from '#broker/base/unavailable-value'
-import { VARIABLE_DECIMAL_NAME } from '#broker/serde/model/connect-types'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { ValueView } from '#broker/data/paths/value-view'
+import { VARIABLE_DECIMAL_NAME } from '#broker/data/serde/model/connect-types'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { isUnavailableJson } from '#broker/data/text/unavailable-value'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { readSchemaValues } from '../exact/mask-json.ts'
 import { Pseudonyms } from '../exact/pseudonyms.ts'

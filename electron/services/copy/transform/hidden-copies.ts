@@ -3,8 +3,8 @@
  * hashed, so that different keys stay different. The plan decides that for all records, because a tombstone has no value
  * that could show what its key contains.
  */
-import { ValueView } from '#broker/base/paths/value-view'
-import { readText } from '#broker/serde/text-decoder'
+import { ValueView } from '#broker/data/paths/value-view'
+import { readText } from '#broker/data/serde/text-decoder'
 import { refusal } from '#contract/errors'
 import { allowChoice } from '#contract/write-plan'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'

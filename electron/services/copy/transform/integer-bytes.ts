@@ -1,7 +1,7 @@
 /** Reads and writes what Java's IntegerSerializer and LongSerializer write. */
 import { int64FromJson, readInt64, writeInt64 } from '#broker/base/int64'
 import { LONG_BYTES } from '#broker/base/units'
-import { readText } from '#broker/serde/text-decoder'
+import { readText } from '#broker/data/serde/text-decoder'
 
 /** Returns the digits of 4 or 8 bytes that are no text. With `isCertain`, bytes that look like text count too. */
 export function readIntegerBytes(bytes: Buffer, isCertain = false): string | null {

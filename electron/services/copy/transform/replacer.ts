@@ -1,8 +1,9 @@
 /** What replaces a value that a rule names. */
-import { MASK } from '#broker/base/mask'
-import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
-import { PayloadError } from '#broker/serde/payload-error'
-import { isJson } from '#broker/serde/text-decoder'
+
+import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
+import { PayloadError } from '#broker/data/payload-error'
+import { isJson } from '#broker/data/serde/text-decoder'
+import { MASK } from '#broker/data/text/mask'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { BadRecordError } from '../source-record.ts'
 import type { Draft } from './draft.ts'

@@ -1,5 +1,5 @@
 /** The sentences about what a rule does to one field. A plan and a result show each of them once. */
-import type { ValueView } from '#broker/base/paths/value-view'
+import type { ValueView } from '#broker/data/paths/value-view'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 
 const MAX_PATH_CHARACTERS = 200

@@ -1,11 +1,11 @@
 /** Recovers generated days from logs that are larger than the budget, and compares each lag with the truth. */
 import { expect, it, vi } from 'vitest'
 import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
-import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
+import { writeBaseOffset } from '#broker/protocol/record-batch'
+import { OFFSETS_TOPIC } from '#broker/server/group/offsets-topic'
 import { listSeeds } from '#broker/testing/case-counts'
 import { Dice } from '#broker/testing/simulation/world/dice'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { writeBaseOffset } from '#broker/wire/record-batch'
 import { createNight, NIGHT, type NightOptions, RECORD_MS } from '../../../testing/past/night.ts'
 import { recoverGroup } from '../../../testing/past/recover-group.ts'
 import type { ClusterView } from '../../shared/cluster/cluster-view.ts'

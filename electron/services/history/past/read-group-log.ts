@@ -5,8 +5,8 @@
 
 import { KafkaError, type TopicMetadata } from '#broker'
 import { KIB } from '#broker/base/units'
-import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { OFFSETS_TOPIC } from '#broker/server/group/offsets-topic'
 import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../../shared/cluster/followers.ts'

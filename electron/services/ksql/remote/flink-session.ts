@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
-import { getJsonProperty, parseJsonNode } from '#broker/serde/json-text/json-node'
+import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
 import { AppError } from '#contract/errors'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 import type { EngineClient } from '../../shared/engines/engine-client.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseJsonNode } from '#broker/serde/json-text/json-node'
+import { parseJsonNode } from '#broker/data/json/json-node'
 import { toCell } from './json-cell.ts'
 
 it.each([

@@ -1,6 +1,7 @@
 /** Reads the rows of ksqlDB's route `/query`, which sends one JSON array with an item on each line. */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
+import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
 import {
   fingerprintOf,
   KsqlError,
@@ -11,7 +12,6 @@ import {
   rewrite,
   type Variables,
 } from '#broker/ecosystem/ksql/index'
-import { getJsonProperty, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent } from '#contract/ksql'
 import type { SqlColumn, SqlRow } from '#contract/sql'

@@ -2,8 +2,8 @@
  * Runs the statements of a script on a remote engine. The engine's own parser has the last word, so only the first words of a
  * statement are read here. An unknown statement counts as a change.
  */
-import { listSecretParts } from '#broker/base/config-secrets'
-import { MASK } from '#broker/base/mask'
+import { listSecretParts } from '#broker/data/text/config-secrets'
+import { MASK } from '#broker/data/text/mask'
 import { KsqlError, labelOf, type Span, tokenize } from '#broker/ecosystem/ksql/index'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'

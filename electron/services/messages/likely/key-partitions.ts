@@ -2,8 +2,8 @@
  * Guesses the partitions of a key from samples of one partition. The samples show how an id is written in the bytes of a key, and
  * which partitioners and numbers of partitions have brought their keys there. A topic can have several of each.
  */
-import { PayloadError } from '#broker/serde/payload-error'
-import { varintSize, writeVarint } from '#broker/wire/record'
+import { PayloadError } from '#broker/data/payload-error'
+import { varintSize, writeVarint } from '#broker/protocol/record'
 import { parseHexBytes } from '#contract/logic/records/hex-text'
 import { Partitioner } from '#contract/write-plan'
 import { PARTITIONERS } from '../../shared/cluster/key-partition.ts'

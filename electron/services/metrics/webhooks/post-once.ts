@@ -1,8 +1,8 @@
 /** Sends one post to a webhook, and tells which refusals last. */
 import { NetworkError } from '#broker/base/network'
 import { MIB } from '#broker/base/units'
-import { splitLogin } from '#broker/http/http-client'
-import { findServiceError } from '#broker/http/service-error'
+import { splitLogin } from '#broker/system/http/http-client'
+import { findServiceError } from '#broker/system/http/service-error'
 import type { Platform } from '../../../platform/platform.ts'
 import { requestText } from '../http-text.ts'
 import type { StoredWebhook } from '../metrics-settings.ts'

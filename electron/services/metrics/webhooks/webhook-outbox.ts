@@ -5,7 +5,7 @@
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base/units'
-import { findServiceError } from '#broker/http/service-error'
+import { findServiceError } from '#broker/system/http/service-error'
 import { BODY_REFUSALS, type OpenWebhook, postOnce, WEBHOOK_REFUSALS } from './post-once.ts'
 import { keepsAlerts, type Notification, type Post, toPosts } from './webhook-posts.ts'
 

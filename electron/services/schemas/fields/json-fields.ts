@@ -6,8 +6,8 @@ import {
   type JsonValue,
   parseExactJson,
   stringifyExactly,
-} from '#broker/serde/json-text/exact-json'
-import type { ReferencedSchema } from '#broker/serde/schema-source'
+} from '#broker/data/serde/json-text/exact-json'
+import type { ReferencedSchema } from '#broker/data/serde/schema-source'
 import { splitJsonPointer } from '../json-text.ts'
 import {
   describeRoot,

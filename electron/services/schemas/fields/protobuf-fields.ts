@@ -1,9 +1,9 @@
 /** Lists the fields of a `.proto` file. Assumes that the file is valid. */
 
 import protobuf from 'protobufjs'
-import { allMessages } from '#broker/serde/protobuf/message-indexes'
-import { type ProtoFile, parseProtoFile } from '#broker/serde/protobuf/parse-protobuf'
-import type { SchemaText } from '#broker/serde/schema-codec'
+import { allMessages } from '#broker/data/serde/protobuf/message-indexes'
+import { type ProtoFile, parseProtoFile } from '#broker/data/serde/protobuf/parse-protobuf'
+import type { SchemaText } from '#broker/data/serde/schema-codec'
 import { describeRoot, type FieldLimit, type ListedField } from './field-list.ts'
 
 /** Lists the fields of one message. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
-import { ServiceError } from '#broker/http/service-error'
+import { ServiceError } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import { carryOut, type Reading } from './carry-out.ts'
 import { toOutcome } from './outcome.ts'

@@ -2,7 +2,7 @@
 import { KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { INCONCLUSIVE_ERRORS, WithdrawnError } from '#broker/client/failures'
-import { ServiceError } from '#broker/http/service-error'
+import { ServiceError } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../cluster/cluster-access.ts'
 import { asSentence } from '../runtime/sentence.ts'

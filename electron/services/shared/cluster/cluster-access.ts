@@ -6,7 +6,7 @@
 import { type ClientAccess, KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { NetworkError } from '#broker/base/network'
-import type { HttpEndpoint } from '#broker/http/http-client'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
 import type { ClusterChange } from '#contract/changes'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell/shell-command'

@@ -2,7 +2,7 @@
 
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import type { OffsetSource } from './outage.ts'
 

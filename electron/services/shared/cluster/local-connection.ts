@@ -1,6 +1,6 @@
 /** What the connection to a local cluster needs to know about it. */
 import type { ClientAccess, KafkaRelease } from '#broker'
-import type { HttpEndpoint } from '#broker/http/http-client'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
 import type { ConnectionId } from '#contract/values'
 
 export interface LocalConnection {

@@ -1,5 +1,5 @@
 import type { KafkaClient } from '#broker'
-import { metadata } from '#broker/wire/generated/metadata'
+import { metadata } from '#broker/protocol/generated/metadata'
 
 /** A topic of a larger cluster is on few of its brokers, so most logins would be wasted. */
 const MAX_EARLY_LOGINS = 12

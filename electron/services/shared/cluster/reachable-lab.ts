@@ -1,4 +1,4 @@
-import type { Clients, Faults } from '#broker/applications/model/application-lab'
+import type { Clients, Faults } from '#broker/model/applications/application-lab'
 
 type Later<Method extends (...args: never[]) => unknown> = (
   ...args: Parameters<Method>

@@ -1,5 +1,5 @@
 import type { KafkaClient } from '#broker'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { incomplete } from '#contract/caveat'
 import { EntityQuotas, QuotaName } from '#contract/quotas'
 

@@ -1,7 +1,7 @@
 /** Turns the errors in the results of the client into caveats. */
 
 import type { BrokerLogDirs, GroupListing, KafkaError } from '#broker'
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { isRefusal } from '../rights/refusals.ts'

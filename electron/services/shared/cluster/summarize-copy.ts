@@ -1,4 +1,4 @@
-import type { CopyFile } from '#broker/node/loupe-file/copy-file'
+import type { CopyFile } from '#broker/server/loupe-file/copy-file'
 import type { CopySummary } from '#contract/exact-copy'
 
 const OLD_MASKING_NOTE =

@@ -1,8 +1,8 @@
 import type { LocalCluster } from '#broker'
 import { waitUntil } from '#broker/base/wait-until'
 import type { KafkaClient } from '#broker/client/index'
-import { systemClock } from '#broker/node/system/system-clock'
-import { metadata } from '#broker/wire/generated/metadata'
+import { metadata } from '#broker/protocol/generated/metadata'
+import { systemClock } from '#broker/system/runtime/system-clock'
 import { AppError } from '#contract/errors'
 
 const TIMEOUT_MS = 30_000

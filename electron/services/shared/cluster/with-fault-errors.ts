@@ -1,4 +1,4 @@
-import { FaultError } from '#broker/applications/model/fault'
+import { FaultError } from '#broker/model/applications/fault'
 import { AppError } from '#contract/errors'
 
 /** Converts a `FaultError` to `AppError`. Other errors are rethrown. */

@@ -8,7 +8,7 @@ import {
   type ListenerSettings,
   SECURITY_PROTOCOLS,
   type SecurityProtocol,
-} from '#broker/cluster/node-security'
+} from '#broker/server/cluster/node-security'
 import type { BrokerDefinition } from './broker-definition.ts'
 import { refuse } from './local-files.ts'
 import type { Notes } from './notes.ts'

@@ -1,8 +1,8 @@
 /** Plans the services beside the brokers that Loupe replaces, and recognises their clients. */
 import { isDeepStrictEqual } from 'node:util'
 import type { ConnectOptions, KsqlOptions, ServiceName } from '#broker'
-import { COMPATIBILITY_LEVELS } from '#broker/base/compatibility-levels'
 import { SERVICES } from '#broker/launch/start-services'
+import { COMPATIBILITY_LEVELS } from '#broker/model/compatibility-levels'
 import { toConfigName } from './broker-definition.ts'
 import type { ComposeService } from './compose-service.ts'
 import { isConfiguring, isServerStart } from './known-programs.ts'

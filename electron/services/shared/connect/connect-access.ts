@@ -8,7 +8,7 @@
  */
 
 import { createHash, randomBytes } from 'node:crypto'
-import { listSecretParts } from '#broker/base/config-secrets'
+import { listSecretParts } from '#broker/data/text/config-secrets'
 import { hideSecrets } from '#broker/ecosystem/connect/index'
 import { type ConnectorConfig, OWN_WORKER } from '#contract/connect'
 import { AppError } from '#contract/errors'

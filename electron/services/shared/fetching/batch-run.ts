@@ -1,7 +1,7 @@
 /** Batches that follow each other in a log, as the broker has sent them. */
 import type { BatchHeader, FetchedPartition } from '#broker'
-import { AbortedTransactionFilter } from '#broker/wire/aborted-transactions'
-import { isCrcValid, readBatchHeader } from '#broker/wire/record-batch'
+import { AbortedTransactionFilter } from '#broker/protocol/aborted-transactions'
+import { isCrcValid, readBatchHeader } from '#broker/protocol/record-batch'
 
 export interface BatchRun {
   /** The log has no other batch between these offsets. `to` is exclusive. */

@@ -6,7 +6,7 @@ import type { BatchHeader, FetchedPartition } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
 import { KIB, MIB } from '#broker/base/units'
-import { tryReadBatchHeader } from '#broker/wire/record-batch'
+import { tryReadBatchHeader } from '#broker/protocol/record-batch'
 import type { FetchTarget } from './fetch-pipeline.ts'
 
 const MAX_REMEMBERED = 20_000

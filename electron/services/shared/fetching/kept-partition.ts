@@ -12,7 +12,7 @@
  */
 import type { BatchHeader, FetchedPartition, OffsetResult } from '#broker'
 import { KIB } from '#broker/base/units'
-import { tryReadBatchHeader } from '#broker/wire/record-batch'
+import { tryReadBatchHeader } from '#broker/protocol/record-batch'
 import type { FetchPipeline, PartitionFetch } from './fetch-pipeline.ts'
 import type { GatheredLookups } from './gathered-lookups.ts'
 

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import { BroadcastChannel } from 'node:worker_threads'
 import type { Clock } from '#broker/base/clock'
-import { KafkaError } from '#broker/wire/kafka-error'
+import { KafkaError } from '#broker/protocol/kafka-error'
 import type { BatchStore } from './batch-store.ts'
 
 /** Only a store that has closed does not answer. */

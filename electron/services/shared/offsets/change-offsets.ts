@@ -1,7 +1,8 @@
 /** Checks a change of offsets against the group, and converts between the forms of offsets. */
-import { formatNames } from '#broker/base/format-names'
+
 import { clampInt64, type Int64, int64FromJson, int64ToJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
+import { formatNames } from '#broker/data/text/format-names'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'

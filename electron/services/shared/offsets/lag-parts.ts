@@ -7,7 +7,7 @@
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
 import { MIB, MINUTE_MS } from '#broker/base/units'
-import { EARLIEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { EARLIEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { ClusterView } from '../cluster/cluster-view.ts'
 import { withFollowers } from '../cluster/followers.ts'
 import { countRecords } from '../records/count-records.ts'

@@ -1,9 +1,9 @@
 /** Turns fetched batches of `__consumer_offsets` into stretches of the log, with the records of some groups. */
 import type { TopicMetadata } from '#broker'
-import { type CoordinatorRecord, decodeRecord } from '#broker/group/records'
-import { decodeMarker } from '#broker/wire/control-record'
-import { splitLogEntries } from '#broker/wire/legacy-messages'
-import { forEachRecord } from '#broker/wire/record-batch-records'
+import { decodeMarker } from '#broker/protocol/control-record'
+import { splitLogEntries } from '#broker/protocol/legacy-messages'
+import { forEachRecord } from '#broker/protocol/record-batch-records'
+import { type CoordinatorRecord, decodeRecord } from '#broker/server/group/records'
 import { toOperations } from '../rights/rights.ts'
 
 /** The key types of offsets, of classic groups, and of the members of consumer and Streams groups. */

@@ -3,7 +3,7 @@
 import { type ClusterMetadata, type KafkaClient, KafkaError } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import type { TopicPartition } from '#broker/client/client-types'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { withFollowers } from '../cluster/followers.ts'
 import type { OffsetSource } from '../cluster/outage.ts'
 

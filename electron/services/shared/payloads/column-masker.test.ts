@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { MASK } from '#broker/base/mask'
-import { Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/data/masking/masker'
+import { MASK } from '#broker/data/text/mask'
 import { ColumnMasker } from './column-masker.ts'
 
 const masker = new Masker({ fields: ['iban', 'card*', 'authorization'], patterns: [] })

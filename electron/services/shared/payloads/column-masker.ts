@@ -5,10 +5,10 @@
  */
 
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { MASK } from '#broker/base/mask'
-import { replaceQuotes } from '#broker/base/quoted-text'
+import type { Masker } from '#broker/data/masking/masker'
+import { MASK } from '#broker/data/text/mask'
+import { replaceQuotes } from '#broker/data/text/quoted-text'
 import { splitStatements, type Token, tokenize } from '#broker/ecosystem/ksql/index'
-import type { Masker } from '#broker/serde/masker'
 
 /** Stands for all names that an engine makes up. */
 const GENERATED = '#GENERATED'

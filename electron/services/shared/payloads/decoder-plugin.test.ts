@@ -1,6 +1,6 @@
 import zlib from 'node:zlib'
 import { expect, it } from 'vitest'
-import { gzipCodec } from '#broker/serde/formats/gzip'
+import { gzipCodec } from '#broker/data/serde/formats/gzip'
 import { openDecoder } from './decoder-plugin.ts'
 import { decodeDetectedValue } from './payload-format.ts'
 

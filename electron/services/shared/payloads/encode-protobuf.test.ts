@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { openProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { openProtobufCodec } from '#broker/data/serde/protobuf/protobuf-codec'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { encodeText } from './payload-encoder.ts'
 
 const open = (extra: string) =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { tryEncodeText } from './encode-text.ts'
 
 it('stops a validation that takes too long', () => {

@@ -3,15 +3,15 @@
  * a copy, and the rows of a query.
  */
 
-import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
-import { isWindowFormat } from '#broker/serde/formats/windowed-key'
-import { keepByteKinds } from '#broker/serde/inner-bytes'
-import { keepLayout } from '#broker/serde/json-text/keep-layout'
-import { type Envelope, rewriteEnvelope, writeEnvelope } from '#broker/serde/model/write-envelope'
-import { PayloadError } from '#broker/serde/payload-error'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { readSchemaFrame, withSchemaFrame } from '#broker/serde/schema-frame'
-import { InvalidSchemaError } from '#broker/serde/schema-source'
+import { keepLayout } from '#broker/data/json/keep-layout'
+import { PayloadError } from '#broker/data/payload-error'
+import { isWindowFormat } from '#broker/data/serde/formats/windowed-key'
+import { keepByteKinds } from '#broker/data/serde/inner-bytes'
+import { type Envelope, rewriteEnvelope, writeEnvelope } from '#broker/data/serde/model/write-envelope'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { InvalidSchemaError } from '#broker/data/serde/schema-source'
+import { readSchemaFrame, withSchemaFrame } from '#broker/protocol/schema-frame'
+import { TimeLimitError, TimeLimiter } from '#broker/system/threads/time-limit'
 import type { DecodedFormat } from '#contract/payload-formats'
 import { encodeAs } from './payload-format.ts'
 

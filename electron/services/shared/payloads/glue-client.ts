@@ -1,12 +1,12 @@
 /** Reads schemas from the registry of AWS Glue, with `GetSchemaVersion`. */
 import { z } from 'zod'
-import type { HttpEndpoint } from '#broker/http/http-client'
-import { ServiceClient, type ServiceRuntime } from '#broker/http/service-client'
-import { ServiceError } from '#broker/http/service-error'
-import { type AwsCredentialSource, resolveAwsCredentials } from '#broker/net/aws-credentials'
-import type { AwsCredentials } from '#broker/net/aws-token'
-import { toProxyOutage } from '#broker/registry-client/proxy-outage'
-import type { ResolvedSchema } from '#broker/registry-client/registry-client'
+import { type AwsCredentialSource, resolveAwsCredentials } from '#broker/client/connection/aws-credentials'
+import type { AwsCredentials } from '#broker/client/connection/aws-token'
+import { toProxyOutage } from '#broker/client/registry/proxy-outage'
+import type { ResolvedSchema } from '#broker/client/registry/registry-client'
+import type { HttpEndpoint } from '#broker/system/http/http-client'
+import { ServiceClient, type ServiceRuntime } from '#broker/system/http/service-client'
+import { ServiceError } from '#broker/system/http/service-error'
 
 /**
  * Glue has no references. Its serializers bring these files, which its converter for Kafka Connect imports. The second

@@ -1,14 +1,14 @@
 /** Generates the content of fields of bytes, and compares what Loupe shows, finds and writes with what was generated. */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { ValueView } from '#broker/base/paths/value-view'
-import { Masker } from '#broker/serde/masker'
-import type { SchemaText } from '#broker/serde/schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
-import { openCodecOfKey } from '#broker/serde/vendor-codec'
+import { Masker } from '#broker/data/masking/masker'
+import { ValueView } from '#broker/data/paths/value-view'
+import type { SchemaText } from '#broker/data/serde/schema-codec'
+import { openCodecOfKey } from '#broker/data/serde/vendor-codec'
+import { readBatchHeader } from '#broker/protocol/record-batch'
+import { encodeBatch, forEachRecord } from '#broker/protocol/record-batch-records'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
-import { readBatchHeader } from '#broker/wire/record-batch'
-import { encodeBatch, forEachRecord } from '#broker/wire/record-batch-records'
 import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
 import {
   anyField,

@@ -4,9 +4,9 @@
  * of the key's schema would make them differ.
  */
 import type { KafkaClient } from '#broker'
-import { formatNames } from '#broker/base/format-names'
-import { findEnvelope } from '#broker/base/paths/wrappers'
-import { readSchemaFrame } from '#broker/serde/schema-frame'
+import { findEnvelope } from '#broker/data/paths/wrappers'
+import { formatNames } from '#broker/data/text/format-names'
+import { readSchemaFrame } from '#broker/protocol/schema-frame'
 import { advice } from '#contract/caveat'
 import { planFormerPartitions, readOldestKeys } from './former-partitions.ts'
 import type { StoredKey } from './key-index.ts'

@@ -4,11 +4,11 @@
  */
 
 import { fieldsOf } from '#broker/base/objects'
-import { openEnvelope } from '#broker/base/paths/wrappers'
-import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
-import { PayloadError } from '#broker/serde/payload-error'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
+import { openEnvelope } from '#broker/data/paths/wrappers'
+import { PayloadError } from '#broker/data/payload-error'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { SchemaDecoders } from './schema-decoders.ts'
 

@@ -2,9 +2,9 @@
  * An application that reads with the latest Avro or Protobuf schema gets a default for each field that an older record lacks.
  * Conditions, columns and SQL read in the same way. Each read has its own `LatestSchemas`, so that all its records have one reader.
  */
-import type { SchemaText } from '#broker/serde/schema-codec'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { isVendorKey } from '#broker/serde/vendor-frame'
+import type { SchemaText } from '#broker/data/serde/schema-codec'
+import { isVendorKey } from '#broker/data/serde/vendor-frame'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import { approximate, type Caveat } from '#contract/caveat'
 import { mayMeanValueField } from '#contract/logic/filter/field-path'
 import type { ScanInput } from '#contract/messages'
@@ -78,12 +78,12 @@ export class LatestSchemas implements SchemaLoader {
     if (found === null) return writer
     const last = lastExtensions.get(writer)
     if (last?.latest === found.schema) return last.decoder
-    const { withLatestFields } = await import('#broker/serde/latest-fields')
+    const { withLatestFields } = await import('#broker/data/serde/latest-fields')
     const schema = { ...writer.schema, latest: { ...found.schema, id: found.id } }
     let codec = withLatestFields(writer.codec, schema)
     // Such a codec also reads the frame.
     if (codec !== null && isVendorKey(key))
-      codec = (await import('#broker/serde/vendor-codec')).openCodecOfKey(key, schema, {
+      codec = (await import('#broker/data/serde/vendor-codec')).openCodecOfKey(key, schema, {
         anySchemas: writer.anySchemas,
       })
     const decoder = codec === null ? writer : { ...writer, schema, codec }
@@ -124,7 +124,7 @@ export class LatestSchemas implements SchemaLoader {
           this.#unreadSubjects.add(subject)
           return null
         }
-        const { isVersionOf } = await import('#broker/serde/latest-fields') // plain text needs no codecs
+        const { isVersionOf } = await import('#broker/data/serde/latest-fields') // plain text needs no codecs
         if (isVersionOf(writer.schema, reader.schema)) return { id, schema: reader.schema }
         id = await findEarlierId(index)
       }

@@ -1,11 +1,12 @@
 /** Names the settings of a registry that belong to no version, and that therefore move with no schema. */
-import { formatNames } from '#broker/base/format-names'
-import { nullIfStatus } from '#broker/http/service-error'
-import { haveSameFields } from '#broker/registry-client/open-fields'
-import type { RegistryClient } from '#broker/registry-client/registry-client'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/registry-client/subject-batch'
-import { DEFAULT_CONTEXT, parseSubject } from '#broker/registry-client/subject-name'
-import { NO_SETTINGS } from '#broker/registry-client/subject-settings'
+
+import { haveSameFields } from '#broker/client/registry/open-fields'
+import type { RegistryClient } from '#broker/client/registry/registry-client'
+import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
+import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-name'
+import { NO_SETTINGS } from '#broker/client/registry/subject-settings'
+import { formatNames } from '#broker/data/text/format-names'
+import { nullIfStatus } from '#broker/system/http/service-error'
 import { inParallel } from '../runtime/in-parallel.ts'
 
 interface Selection {

@@ -1,8 +1,8 @@
 /** Opens the codec with which a writer encodes text. */
-import { withConditions } from '#broker/registry-client/write-rules'
-import { PayloadError } from '#broker/serde/payload-error'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { InvalidSchemaError } from '#broker/serde/schema-source'
+import { withConditions } from '#broker/client/registry/write-rules'
+import { PayloadError } from '#broker/data/payload-error'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { InvalidSchemaError } from '#broker/data/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema } from '#contract/producing'
 import { openOwnCodec } from './payload-format.ts'
@@ -20,7 +20,7 @@ export async function openEncoding(
     if ('files' in choice || 'avroFiles' in choice || 'source' in choice)
       return { codec: openOwnCodec(choice), id: null }
     if (schemas === null) throw new AppError('unsupported', 'The connection has no schema registry.')
-    const { openCodecOfKey } = await import('#broker/serde/vendor-codec') // plain text needs no codecs
+    const { openCodecOfKey } = await import('#broker/data/serde/vendor-codec') // plain text needs no codecs
     const message = choice.message ?? undefined
     if ('id' in choice) {
       const schema = await schemas.fetch(choice.id, choice.context)

@@ -1,9 +1,9 @@
 /** Encodes the payloads from the UI as bytes. */
 
-import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-text/json-node'
-import { keepLayout } from '#broker/serde/json-text/keep-layout'
-import { hasNumericDecimals } from '#broker/serde/model/write-envelope'
-import { PayloadError } from '#broker/serde/payload-error'
+import { jsonPathAtRange, parseJsonNode } from '#broker/data/json/json-node'
+import { keepLayout } from '#broker/data/json/keep-layout'
+import { PayloadError } from '#broker/data/payload-error'
+import { hasNumericDecimals } from '#broker/data/serde/model/write-envelope'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema, PayloadInput } from '#contract/producing'
 import { checkWriteRules } from './check-write-rules.ts'

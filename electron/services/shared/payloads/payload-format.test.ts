@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { PayloadError } from '#broker/serde/payload-error'
+import { PayloadError } from '#broker/data/payload-error'
 import { pickSeed } from '#broker/testing/case-counts'
 import type { FormatName } from '#contract/payload-formats'
 import { decodeAs, decodeDetectedKey, decodeDetectedValue, encodeAs } from './payload-format.ts'

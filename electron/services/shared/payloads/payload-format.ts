@@ -1,27 +1,27 @@
 /** Decodes and encodes keys and values in the formats that need no schema registry, such as Long or MessagePack. */
 
-import { isAvroContainer } from '#broker/serde/avro/avro-container'
-import { cborCodec } from '#broker/serde/formats/cbor'
-import { CHARACTER_SET_CODECS, startsWithUtf16Mark } from '#broker/serde/formats/character-sets'
-import { FIXED_SIZE_CODECS } from '#broker/serde/formats/fixed-size'
-import type { FormatCodec } from '#broker/serde/formats/format-codec'
-import { gzipCodec } from '#broker/serde/formats/gzip'
-import { type InternalFormat, isInternalFormat } from '#broker/serde/formats/internal-records'
-import { messagePackCodec } from '#broker/serde/formats/message-pack'
-import { rawProtobufCodec } from '#broker/serde/formats/raw-protobuf'
+import { PayloadError } from '#broker/data/payload-error'
+import { isAvroContainer } from '#broker/data/serde/avro/avro-container'
+import { cborCodec } from '#broker/data/serde/formats/cbor'
+import { CHARACTER_SET_CODECS, startsWithUtf16Mark } from '#broker/data/serde/formats/character-sets'
+import { FIXED_SIZE_CODECS } from '#broker/data/serde/formats/fixed-size'
+import type { FormatCodec } from '#broker/data/serde/formats/format-codec'
+import { gzipCodec } from '#broker/data/serde/formats/gzip'
+import { type InternalFormat, isInternalFormat } from '#broker/data/serde/formats/internal-records'
+import { messagePackCodec } from '#broker/data/serde/formats/message-pack'
+import { rawProtobufCodec } from '#broker/data/serde/formats/raw-protobuf'
 import {
   decodeWindowedKey,
   detectWindowFormat,
   encodeWindowedKey,
   isWindowFormat,
   windowSizeBytes,
-} from '#broker/serde/formats/windowed-key'
-import { xmlCodec } from '#broker/serde/formats/xml'
-import { PayloadError } from '#broker/serde/payload-error'
-import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { InvalidSchemaError } from '#broker/serde/schema-source'
-import { isJson, readText } from '#broker/serde/text-decoder'
+} from '#broker/data/serde/formats/windowed-key'
+import { xmlCodec } from '#broker/data/serde/formats/xml'
+import { openPlainProtobufCodec } from '#broker/data/serde/protobuf/protobuf-codec'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { InvalidSchemaError } from '#broker/data/serde/schema-source'
+import { isJson, readText } from '#broker/data/serde/text-decoder'
 import type { AvroSchema } from '#contract/avro-schema'
 import { type CodecFormat, FORMATS, type FormatName, type PayloadFormat } from '#contract/payload-formats'
 import type { ProtoSchema } from '#contract/proto-schema'

@@ -4,10 +4,10 @@
  */
 
 import type { KafkaClient } from '#broker'
-import { findEnvelope } from '#broker/base/paths/wrappers'
-import { hasNumericDecimals } from '#broker/serde/model/write-envelope'
-import { readSchemaFrame } from '#broker/serde/schema-frame'
-import { isJson, readText } from '#broker/serde/text-decoder'
+import { findEnvelope } from '#broker/data/paths/wrappers'
+import { hasNumericDecimals } from '#broker/data/serde/model/write-envelope'
+import { isJson, readText } from '#broker/data/serde/text-decoder'
+import { readSchemaFrame } from '#broker/protocol/schema-frame'
 import { readInteger } from '#contract/logic/records/hex-text'
 import type { PartPlan, TopicConfigs, WritePlan } from '#contract/write-plan'
 import { planPlacement } from './key-placer.ts'

@@ -1,9 +1,9 @@
 /** Makes the plan for a write from one sample: how a topic encodes its keys and values, and which records it accepts. */
 
 import type { KafkaClient } from '#broker'
-import { readVersion } from '#broker/registry-client/subject-versions'
-import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
-import { isVendorKey } from '#broker/serde/vendor-frame'
+import { readVersion } from '#broker/client/registry/subject-versions'
+import type { RegisteredVersion } from '#broker/client/registry/whole-schema'
+import { isVendorKey } from '#broker/data/serde/vendor-frame'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { HEADER_ID_REFUSAL } from '#contract/direct-schema'

@@ -1,8 +1,8 @@
 /** Finds the formats and schemas of sampled keys or values, with the decoder that the table uses. */
-import { PayloadError } from '#broker/serde/payload-error'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import type { SchemaType } from '#broker/serde/schema-source'
-import { readText } from '#broker/serde/text-decoder'
+import { PayloadError } from '#broker/data/payload-error'
+import type { SchemaType } from '#broker/data/serde/schema-source'
+import { readText } from '#broker/data/serde/text-decoder'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import type { FormatName } from '#contract/payload-formats'
 import { RecordDecoder } from './record-decoder.ts'
 import type { SchemaDecoders } from './schema-decoders.ts'

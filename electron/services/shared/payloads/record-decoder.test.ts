@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
-import { RecordView } from '#broker/wire/record'
+import { RecordView } from '#broker/protocol/record'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { AppError } from '#contract/errors'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { openRegistry } from './open-registry.ts'

@@ -5,25 +5,25 @@
 
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { LONG_BYTES } from '#broker/base/units'
-import { isAvroContainer } from '#broker/serde/avro/avro-container'
+import { isAvroContainer } from '#broker/data/serde/avro/avro-container'
 import {
   decodeInternalRecord,
   type InternalFormat,
   internalFormatOfTopic,
   isInternalFormat,
-} from '#broker/serde/formats/internal-records'
+} from '#broker/data/serde/formats/internal-records'
 import {
   decodeWindowedKey,
   detectWindowFormat,
   isWindowFormat,
   type WindowFormat,
   windowSizeBytes,
-} from '#broker/serde/formats/windowed-key'
-import { ConnectEnvelopeCodec } from '#broker/serde/model/connect-envelope'
-import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { readMessageName } from '#broker/serde/vendor-frame'
-import type { RecordView } from '#broker/wire/record'
+} from '#broker/data/serde/formats/windowed-key'
+import { ConnectEnvelopeCodec } from '#broker/data/serde/model/connect-envelope'
+import type { SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
+import { readMessageName } from '#broker/data/serde/vendor-frame'
+import type { RecordView } from '#broker/protocol/record'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import type { PayloadFormat, PayloadFormats } from '#contract/payload-formats'
 import { type DecoderContext, isDecoder } from './decoder-plugin.ts'
 import {

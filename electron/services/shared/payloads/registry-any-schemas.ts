@@ -4,12 +4,12 @@
  */
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
-import type { SubjectVersion } from '#broker/registry-client/list-schemas'
-import type { RegistryClient } from '#broker/registry-client/registry-client'
-import { allMessages } from '#broker/serde/protobuf/message-indexes'
-import { parseProtoFile } from '#broker/serde/protobuf/parse-protobuf'
-import type { AnySchemas, SchemaText } from '#broker/serde/schema-codec'
-import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
+import type { SubjectVersion } from '#broker/client/registry/list-schemas'
+import type { RegistryClient } from '#broker/client/registry/registry-client'
+import { allMessages } from '#broker/data/serde/protobuf/message-indexes'
+import { parseProtoFile } from '#broker/data/serde/protobuf/parse-protobuf'
+import type { AnySchemas, SchemaText } from '#broker/data/serde/schema-codec'
+import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde/schema-source'
 import { AppError } from '#contract/errors'
 import { RegistryReader } from './registry-reader.ts'
 

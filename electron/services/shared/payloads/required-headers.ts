@@ -1,7 +1,8 @@
 /** The headers without which the consumers of a topic reject a record: Spring's class names, and the attributes of CloudEvents. */
-import { formatNames } from '#broker/base/format-names'
-import { findJsonRoot, listJsonChildren } from '#broker/base/paths/json-outline'
-import { isJson } from '#broker/serde/text-decoder'
+
+import { findJsonRoot, listJsonChildren } from '#broker/data/paths/json-outline'
+import { isJson } from '#broker/data/serde/text-decoder'
+import { formatNames } from '#broker/data/text/format-names'
 import type { PartPlan, SpringType } from '#contract/write-plan'
 import type { PayloadPart } from './schema-payload.ts'
 import type { SampledRecord } from './topic-sample.ts'

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { ServiceError } from '#broker/http/service-error'
+import { ServiceError } from '#broker/system/http/service-error'
 import { openRegistry } from './open-registry.ts'
 import { SchemaDecoders } from './schema-decoders.ts'
 import { SchemaMatcher } from './schema-matcher.ts'

@@ -9,17 +9,17 @@ import { systemRuntime } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import { findServiceError, nullIfNotFound, ServiceError } from '#broker/http/service-error'
-import { fetchApicurioSchema, findOtherIdKind } from '#broker/registry-client/apicurio-client'
-import { isApicurioUrl } from '#broker/registry-client/apicurio-url'
-import { AmbiguousIdError, findSchemasInTopic } from '#broker/registry-client/find-schemas-in-topic'
-import { findSchemasOfId, type SchemaOfId } from '#broker/registry-client/find-schemas-of-id'
-import type { RegistryClient, ResolvedSchema } from '#broker/registry-client/registry-client'
-import { subjectPath } from '#broker/registry-client/registry-client'
-import { listTopicSubjects } from '#broker/registry-client/subject-name'
-import type { AnySchemas, SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { isVendorKey, parseVendorKey } from '#broker/serde/vendor-frame'
+import { fetchApicurioSchema, findOtherIdKind } from '#broker/client/registry/apicurio-client'
+import { isApicurioUrl } from '#broker/client/registry/apicurio-url'
+import { AmbiguousIdError, findSchemasInTopic } from '#broker/client/registry/find-schemas-in-topic'
+import { findSchemasOfId, type SchemaOfId } from '#broker/client/registry/find-schemas-of-id'
+import type { RegistryClient, ResolvedSchema } from '#broker/client/registry/registry-client'
+import { subjectPath } from '#broker/client/registry/registry-client'
+import { listTopicSubjects } from '#broker/client/registry/subject-name'
+import type { AnySchemas, SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
+import { isVendorKey, parseVendorKey } from '#broker/data/serde/vendor-frame'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { findServiceError, nullIfNotFound, ServiceError } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../cluster/cluster-access.ts'
 import { asSentence } from '../runtime/sentence.ts'
@@ -395,7 +395,7 @@ export class SchemaDecoders {
       // The codecs take longer to load than a short read of records without a schema.
       const [[found, ofKeys], { openCodecOfKey }] = await Promise.all([
         this.#fetchAll(key),
-        import('#broker/serde/vendor-codec'),
+        import('#broker/data/serde/vendor-codec'),
       ])
       const open = async ({ subject, schema }: SchemaOfId) => {
         const anySchemas = await this.loadAnySchemas(schema)

@@ -6,11 +6,11 @@
 
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { LONG_BYTES } from '#broker/base/units'
-import { containsTopicName } from '#broker/registry-client/subject-name'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { isJson } from '#broker/serde/text-decoder'
-import { isVendorKey } from '#broker/serde/vendor-frame'
-import { type RecordView } from '#broker/wire/record'
+import { containsTopicName } from '#broker/client/registry/subject-name'
+import { isJson } from '#broker/data/serde/text-decoder'
+import { isVendorKey } from '#broker/data/serde/vendor-frame'
+import { type RecordView } from '#broker/protocol/record'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import type { SchemaDecoder, SchemaDecoders } from './schema-decoders.ts'
 import {
   findSchemaPayload,

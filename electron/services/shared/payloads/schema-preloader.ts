@@ -4,9 +4,10 @@
  *
  * Each id is requested by itself. The registry's list of all schemas can have megabytes, and omits deleted subjects and other contexts.
  */
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { KafkaError } from '#broker/wire/kafka-error'
-import type { RecordView } from '#broker/wire/record'
+
+import { KafkaError } from '#broker/protocol/kafka-error'
+import type { RecordView } from '#broker/protocol/record'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import { RecordDecoder, type TopicFormats } from './record-decoder.ts'
 import type { Schemas } from './schema-matcher.ts'
 

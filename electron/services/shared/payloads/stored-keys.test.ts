@@ -3,7 +3,7 @@
 import { expect, it, vi } from 'vitest'
 import { partitionForKey } from '#broker'
 import { SeededRandom } from '#broker/base/random'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { listSeeds } from '#broker/testing/case-counts'
 import { KeyFollower, type PlacedRecord, withFurtherTombstones } from './key-follower.ts'
 import { planWrite } from './plan-write.ts'

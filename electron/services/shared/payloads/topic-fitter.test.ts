@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { RecordView } from '#broker/wire/record'
+import { RecordView } from '#broker/protocol/record'
 import type { PayloadInput } from '#contract/producing'
 import type { Allowance, WritePlan } from '#contract/write-plan'
 import { createPayloadEncoder } from './payload-encoder.ts'

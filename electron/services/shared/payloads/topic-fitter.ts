@@ -5,10 +5,10 @@
  */
 
 import { systemRuntime } from '#broker'
-import { MASK } from '#broker/base/mask'
-import { findEnvelope } from '#broker/base/paths/wrappers'
-import { readText } from '#broker/serde/text-decoder'
-import type { RecordHeader } from '#broker/wire/record'
+import { findEnvelope } from '#broker/data/paths/wrappers'
+import { readText } from '#broker/data/serde/text-decoder'
+import { MASK } from '#broker/data/text/mask'
+import type { RecordHeader } from '#broker/protocol/record'
 import type { Caveat } from '#contract/caveat'
 import { AppError, type Choice, refusal } from '#contract/errors'
 import type { PayloadInput } from '#contract/producing'

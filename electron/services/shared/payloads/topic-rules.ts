@@ -1,5 +1,5 @@
 /** What the configs of a topic do to a record: whether the broker accepts it, and whether retention keeps it. */
-import { readRetention, toLimit } from '#broker/base/topic-retention'
+import { readRetention, toLimit } from '#broker/model/topic-retention'
 import { type Choice, refusal } from '#contract/errors'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'

@@ -9,7 +9,7 @@ import {
   type TopicMetadata,
 } from '#broker'
 import { KIB } from '#broker/base/units'
-import { RecordView } from '#broker/wire/record'
+import { RecordView } from '#broker/protocol/record'
 import { AppError } from '#contract/errors'
 import type { TopicConfigs } from '#contract/write-plan'
 import { toOperations } from '../rights/rights.ts'

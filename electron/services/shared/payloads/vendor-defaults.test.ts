@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { json } from 'node:stream/consumers'
 import { expect, it, onTestFinished } from 'vitest'
 import { systemRuntime } from '#broker'
-import { parseVendorKey } from '#broker/serde/vendor-frame'
+import { parseVendorKey } from '#broker/data/serde/vendor-frame'
 import { LatestSchemas } from './latest-schemas.ts'
 import { SchemaDecoders } from './schema-decoders.ts'
 

@@ -1,11 +1,11 @@
 /** The bytes and headers are those of Apicurio's serializers 2.6.13 and 3.1.7 and of Glue's 1.1.25, in each format and mode. */
 import { describe, expect, it } from 'vitest'
 import { fieldsOf } from '#broker/base/objects'
-import type { SchemaText } from '#broker/serde/schema-codec'
-import { openCodecOfKey } from '#broker/serde/vendor-codec'
-import { isVendorKey } from '#broker/serde/vendor-frame'
-import { readBatchHeader } from '#broker/wire/record-batch'
-import { BatchRecordReader, encodeBatch } from '#broker/wire/record-batch-records'
+import type { SchemaText } from '#broker/data/serde/schema-codec'
+import { openCodecOfKey } from '#broker/data/serde/vendor-codec'
+import { isVendorKey } from '#broker/data/serde/vendor-frame'
+import { readBatchHeader } from '#broker/protocol/record-batch'
+import { BatchRecordReader, encodeBatch } from '#broker/protocol/record-batch-records'
 import { SchemaMatcher } from './schema-matcher.ts'
 import { decodeWithSchema } from './schema-payload.ts'
 

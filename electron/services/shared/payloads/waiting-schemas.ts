@@ -1,8 +1,8 @@
 /** The schemas as a read uses them. A read that would miss records without them waits while the registry is slow, busy or away. */
 import { systemRuntime } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { type OutageOptions, waitOutOutage } from '#broker/http/wait-out-outage'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { type OutageOptions, waitOutOutage } from '#broker/system/http/wait-out-outage'
 import { MAX_DECODERS, type SchemaDecoder, type SchemaDecoders } from './schema-decoders.ts'
 
 /** What a read needs of `SchemaDecoders`. */

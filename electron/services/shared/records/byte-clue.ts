@@ -9,7 +9,7 @@
  * Whenever one of these steps is in doubt, the answer is "maybe", because a missed record is worse than a slow search.
  * `byte-clue.test.ts` compares the answers with a full decode.
  */
-import type { SchemaCodec } from '#broker/serde/schema-codec'
+import type { SchemaCodec } from '#broker/data/serde/schema-codec'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { findSearchAnchor } from '#contract/logic/filter/escaped-text'
 import { listByteTexts, parseHexBytes, parseIdBytes } from '#contract/logic/records/hex-text'

@@ -1,5 +1,5 @@
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { RecordView } from '#broker/wire/record'
+import { RecordView } from '#broker/protocol/record'
+import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
 import { formatHex, isUtf8 } from '../payloads/payload-format.ts'
 import { RecordDecoder, type TopicFormats } from '../payloads/record-decoder.ts'

@@ -6,9 +6,9 @@
 import { type KafkaClient, KafkaError, type OffsetRange } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { countOf } from '#broker/base/count-of'
-import { formatNames } from '#broker/base/format-names'
 import { waitUntil } from '#broker/base/wait-until'
-import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { formatNames } from '#broker/data/text/format-names'
+import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { countOffsets } from './scan-ranges.ts'
 

@@ -1,7 +1,7 @@
 /** The sentences for what a read has left out. Every reader uses them; `held-records.ts` has that of an open transaction. */
 import { countOf } from '#broker/base/count-of'
-import { formatNames } from '#broker/base/format-names'
 import { MINUTE_MS } from '#broker/base/units'
+import { formatNames } from '#broker/data/text/format-names'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { MAX_CLUSTER_OUTAGE_MS } from '../cluster/outage.ts'
 

@@ -1,9 +1,9 @@
 /** Searches the text that a producer has written, where a format shows it in another form. */
 
 import type { RecordView } from '#broker'
-import { readXmlText, rewriteXml } from '#broker/serde/formats/xml'
-import { PayloadError } from '#broker/serde/payload-error'
-import { readText } from '#broker/serde/text-decoder'
+import { PayloadError } from '#broker/data/payload-error'
+import { readXmlText, rewriteXml } from '#broker/data/serde/formats/xml'
+import { readText } from '#broker/data/serde/text-decoder'
 import type { PayloadPart } from '../payloads/schema-payload.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { MaskedView } from './masked-view.ts'

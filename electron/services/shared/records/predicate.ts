@@ -2,9 +2,9 @@
 
 import type { RecordView } from '#broker'
 import { isStackOverflow } from '#broker/base/is-stack-overflow'
-import { removeByteMarks } from '#broker/base/paths/byte-marks'
-import { quoteForeign } from '#broker/base/quoted-text'
-import { FieldSelection } from '#broker/serde/field-selection'
+import { removeByteMarks } from '#broker/data/paths/byte-marks'
+import { FieldSelection } from '#broker/data/serde/field-selection'
+import { quoteForeign } from '#broker/data/text/quoted-text'
 import { AppError } from '#contract/errors'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
 import type { PayloadPart } from '../payloads/schema-payload.ts'

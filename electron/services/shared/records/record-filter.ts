@@ -4,10 +4,10 @@
  */
 
 import type { RecordView } from '#broker'
-import { removeByteMarks } from '#broker/base/paths/byte-marks'
-import { findJsonRoot, readJsonScalar } from '#broker/base/paths/json-outline'
-import { openEnvelope } from '#broker/base/paths/wrappers'
-import { readText } from '#broker/serde/text-decoder'
+import { removeByteMarks } from '#broker/data/paths/byte-marks'
+import { findJsonRoot, readJsonScalar } from '#broker/data/paths/json-outline'
+import { openEnvelope } from '#broker/data/paths/wrappers'
+import { readText } from '#broker/data/serde/text-decoder'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import {
   compileFieldPredicate,

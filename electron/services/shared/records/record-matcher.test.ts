@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { readBatchHeader } from '#broker/wire/record-batch'
-import { BatchRecordReader, encodeBatch } from '#broker/wire/record-batch-records'
+import { readBatchHeader } from '#broker/protocol/record-batch'
+import { BatchRecordReader, encodeBatch } from '#broker/protocol/record-batch-records'
 import { toRecordFilters } from '#contract/logic/filter/condition'
 import { parseFilterText } from '#contract/logic/filter/parse-expression'
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'

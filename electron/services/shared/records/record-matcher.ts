@@ -3,7 +3,7 @@
  * slowest.
  */
 import type { RecordView } from '#broker'
-import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
+import { TimeLimitError, TimeLimiter } from '#broker/system/threads/time-limit'
 import { AppError } from '#contract/errors'
 import type { RecordPlace, ScanInput } from '#contract/messages'
 import type { RecordDecoder } from '../payloads/record-decoder.ts'

@@ -1,7 +1,7 @@
 /** Answers a request with its refusal, without sending it, if the cluster has refused it or has reported that it would. */
 
 import { type Admin, type CallOptions, type KafkaClient, KafkaError, type TopicMetadata } from '#broker'
-import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
+import { NEEDS_OPERATION } from '#broker/model/fixed-phrases'
 import { abortAfter } from '../cluster/link.ts'
 import { isRefusal, type Refusals } from './refusals.ts'
 import { type Rights, toOperations } from './rights.ts'

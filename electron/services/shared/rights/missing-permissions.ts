@@ -1,8 +1,8 @@
 /** Finds the permissions that a login lacks, from the operations that the brokers report (KIP-430). */
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
+import { describeCluster } from '#broker/protocol/generated/describe-cluster'
+import { metadata } from '#broker/protocol/generated/metadata'
 import { OPERATION } from '#broker/security/acl'
-import { describeCluster } from '#broker/wire/generated/describe-cluster'
-import { metadata } from '#broker/wire/generated/metadata'
 import type { Permission } from '#contract/access'
 import type { ClusterView } from '../cluster/cluster-view.ts'
 import { STATS_TIMEOUT_MS } from '../offsets/read-offsets.ts'

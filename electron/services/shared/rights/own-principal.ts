@@ -5,10 +5,10 @@ import { decodeJwt } from 'jose'
 import { type ClientAccess, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import type { TlsIdentity } from '#broker/base/network'
-import { requestOauthToken } from '#broker/net/oauth-token'
-import { secureContextOptions } from '#broker/node/system/tls-sockets'
+import { requestOauthToken } from '#broker/client/connection/oauth-token'
 import { toDistinguishedName } from '#broker/security/distinguished-name'
 import { parsePrincipalMapping } from '#broker/security/principal-mapping'
+import { secureContextOptions } from '#broker/system/runtime/tls-sockets'
 
 /** A value is null if it is not set, and undefined if it is hidden. Kafka hides secrets, and configs such as `super.users`. */
 export type BrokerValues = ReadonlyMap<string, string | null | undefined>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type KafkaClient, systemRuntime } from '#broker'
-import { describeAcls } from '#broker/wire/generated/describe-acls'
-import { KafkaError } from '#broker/wire/kafka-error'
+import { describeAcls } from '#broker/protocol/generated/describe-acls'
+import { KafkaError } from '#broker/protocol/kafka-error'
 import { Rights } from './rights.ts'
 
 it('notices an authorizer that a restart has enabled, as soon as an answer loses a topic', async () => {

@@ -1,4 +1,4 @@
-import type { ServiceError, ServiceFailure } from '#broker/http/service-error'
+import type { ServiceError, ServiceFailure } from '#broker/system/http/service-error'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { asSentence } from './sentence.ts'
 

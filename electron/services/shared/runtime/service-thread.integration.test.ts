@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
-import { startWorker } from '#broker/cluster/start-worker'
+import { startWorker } from '#broker/system/threads/start-worker'
 import { engineContract } from '../../sql/engine-contract.ts'
 import { APP_WORKERS } from './app-workers.ts'
 import { connectToThread, ServiceThread } from './service-thread.ts'

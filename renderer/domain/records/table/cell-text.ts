@@ -1,6 +1,6 @@
 /** The text of a cell, on the screen and in a spreadsheet. */
 
-import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/base/paths/json-outline'
+import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/data/paths/json-outline'
 import type { Cell } from '#contract/logic/records/cells'
 import { parseInstant } from '#contract/logic/records/sort-records'
 import { plural } from '#contract/logic/text/format-number'

@@ -1,4 +1,4 @@
-import { openEnvelope } from '#broker/base/paths/wrappers'
+import { openEnvelope } from '#broker/data/paths/wrappers'
 import { pathText } from '#contract/logic/filter/condition'
 import { fieldColumnId, readFieldCell } from '#contract/logic/records/cells'
 import type { RecordPreview } from '#contract/messages'

@@ -3,10 +3,10 @@
  * live tail neither the order nor a width changes, so that columns do not jump.
  */
 
-import { MASK } from '#broker/base/mask'
-import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/base/paths/json-outline'
-import { ValueView } from '#broker/base/paths/value-view'
-import { openEnvelope } from '#broker/base/paths/wrappers'
+import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/data/paths/json-outline'
+import { ValueView } from '#broker/data/paths/value-view'
+import { openEnvelope } from '#broker/data/paths/wrappers'
+import { MASK } from '#broker/data/text/mask'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { type Cell, fieldColumnId, listOpenedFields, readFieldCell } from '#contract/logic/records/cells'
 import { readInteger } from '#contract/logic/records/hex-text'

@@ -1,4 +1,4 @@
-import { OPERATIONS } from '#broker/base/paths/wrappers'
+import { OPERATIONS } from '#broker/data/paths/wrappers'
 import type { Cell } from '#contract/logic/records/cells'
 import { listFields } from '#contract/logic/records/cells'
 import { formatAsHex } from '#contract/logic/records/hex-text'

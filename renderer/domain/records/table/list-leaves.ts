@@ -1,6 +1,6 @@
 /** Finds the fields of a value that get a column: those of `listOpenedFields`, and the leaves inside them. */
 
-import { ValueView } from '#broker/base/paths/value-view'
+import { ValueView } from '#broker/data/paths/value-view'
 import {
   type Cell,
   type CellPayload,

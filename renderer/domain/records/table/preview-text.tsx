@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react'
-import { findEnvelope } from '#broker/base/paths/wrappers'
+import { findEnvelope } from '#broker/data/paths/wrappers'
 import { readInteger } from '#contract/logic/records/hex-text'
 import type { Match } from '#contract/logic/records/text-matches'
 import type { PayloadPreview } from '#contract/messages'

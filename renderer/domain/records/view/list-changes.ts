@@ -1,7 +1,7 @@
 /** Joins a record before and after a change into one list of fields, with those that differ first. */
 
-import { ValueView } from '#broker/base/paths/value-view'
-import { findEnvelope } from '#broker/base/paths/wrappers'
+import { ValueView } from '#broker/data/paths/value-view'
+import { findEnvelope } from '#broker/data/paths/wrappers'
 import { pathText } from '#contract/logic/filter/condition'
 
 /** A record as text. A null is a missing key, a tombstone, or a header without a value. */

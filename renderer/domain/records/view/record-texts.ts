@@ -1,8 +1,8 @@
 /** The texts that the view of a record draws, and the matches in them. */
 
-import { findJsonValue } from '#broker/base/paths/json-outline'
-import { openEnvelope } from '#broker/base/paths/wrappers'
 import { LONG_BYTES } from '#broker/base/units'
+import { findJsonValue } from '#broker/data/paths/json-outline'
+import { openEnvelope } from '#broker/data/paths/wrappers'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
 import { readInteger } from '#contract/logic/records/hex-text'
 import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'

@@ -1,6 +1,6 @@
 /** Finds ACLs that are too broad, that contradict each other, or that are unused. */
-import { formatNames } from '#broker/base/format-names'
-import { coversHost } from '#broker/base/host-ranges'
+import { formatNames } from '#broker/data/text/format-names'
+import { coversHost } from '#broker/model/host-ranges'
 import {
   ACL_WILDCARD,
   type Acl,

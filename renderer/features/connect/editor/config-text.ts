@@ -1,7 +1,7 @@
 /** Converts between a config and the JSON text in the editor. */
 
 import { stringify } from 'yaml'
-import { parseJsonNode } from '#broker/serde/json-text/json-node'
+import { parseJsonNode } from '#broker/data/json/json-node'
 import type { ConnectorConfig } from '#contract/connect'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'
 

@@ -1,5 +1,5 @@
 import { Ellipsis, Pencil } from 'lucide-react'
-import { TRANSFORM_LABEL } from '#broker/base/fixed-phrases'
+import { TRANSFORM_LABEL } from '#broker/model/fixed-phrases'
 import { type PreviewStep } from '#contract/connect'
 import { readInteger } from '#contract/logic/records/hex-text'
 import type { TextRecord } from '../../../domain/records/view/list-changes.ts'

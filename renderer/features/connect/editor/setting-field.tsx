@@ -1,4 +1,4 @@
-import { isSecretSetting } from '#broker/base/config-secrets'
+import { isSecretSetting } from '#broker/data/text/config-secrets'
 import { listMessages } from '#contract/caveat'
 import { type ConnectorSetting } from '#contract/connect'
 import { CONNECTOR_MASK } from '#contract/logic/connect/connector-secrets'

@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
-import { TRACE_PHRASES } from '#broker/base/fixed-phrases'
+import { TRACE_PHRASES } from '#broker/model/fixed-phrases'
 import { type JavaPlugin, type JavaStatus } from '#contract/java-plugins'
 import { TESTED_PLUGINS } from '#contract/logic/connect/tested-plugins'
 import { plural } from '#contract/logic/text/format-number'

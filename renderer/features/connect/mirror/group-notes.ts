@@ -1,5 +1,5 @@
 /** What a mirror's page says about the groups that its table does not list. */
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import type { MirrorStatus } from '#contract/mirror'
 
 const MAX_NAMED_GROUPS = 5

@@ -1,7 +1,7 @@
 /** Finds the differences between two records with the same key. */
 
-import { findJsonRoot } from '#broker/base/paths/json-outline'
-import { findWrappedPath, listChildren, openEnvelope } from '#broker/base/paths/wrappers'
+import { findJsonRoot } from '#broker/data/paths/json-outline'
+import { findWrappedPath, listChildren, openEnvelope } from '#broker/data/paths/wrappers'
 import { type Cell, readFieldCell } from '#contract/logic/records/cells'
 import type { PayloadPreview } from '#contract/messages'
 import { rankFields } from '../../../domain/records/table/rank-fields.ts'

@@ -1,6 +1,6 @@
 /** The draft: the record that the user is editing in the Produce panel. */
 
-import { findEnvelope, openEnvelope } from '#broker/base/paths/wrappers'
+import { findEnvelope, openEnvelope } from '#broker/data/paths/wrappers'
 import type { DirectSchema } from '#contract/direct-schema'
 import { hasTemplateExpression } from '#contract/logic/producing/template'
 import { readInteger } from '#contract/logic/records/hex-text'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { MASK } from '#broker/base/mask'
+import { MASK } from '#broker/data/text/mask'
 import type { Caveat } from '#contract/caveat'
 import type { PayloadInput } from '#contract/producing'
 import { LinkButton } from '../../../ui/button.tsx'

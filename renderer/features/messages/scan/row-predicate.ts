@@ -3,7 +3,7 @@
  * can be unknown.
  */
 
-import { findEnvelope } from '#broker/base/paths/wrappers'
+import { findEnvelope } from '#broker/data/paths/wrappers'
 import { compileFieldPredicate, mayMeanValueField } from '#contract/logic/filter/field-path'
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
 import type { PayloadPreview, RecordPreview } from '#contract/messages'

@@ -1,6 +1,6 @@
 /** Formats the status messages of a scan: the result count, and the partitions and batches that could not be read. */
 
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { exactFigure, type Figure, withDoubt } from '#contract/figure'
 import { formatPartitions } from '#contract/logic/records/partition-text'
 import { countTailOffsets } from '#contract/logic/records/range'

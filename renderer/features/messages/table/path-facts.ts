@@ -1,6 +1,6 @@
 /** What the loaded records show about the values at a path, so that its SQL can treat a list as a list. */
-import { removeByteMarks } from '#broker/base/paths/byte-marks'
-import { ANY_CHILD, isIndex, ValueView } from '#broker/base/paths/value-view'
+import { removeByteMarks } from '#broker/data/paths/byte-marks'
+import { ANY_CHILD, isIndex, ValueView } from '#broker/data/paths/value-view'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { parseInstant } from '#contract/logic/records/sort-records'
 import { parseEpoch } from '#contract/logic/time/record-time'

@@ -1,4 +1,4 @@
-import { formatNames } from '#broker/base/format-names'
+import { formatNames } from '#broker/data/text/format-names'
 import { columnName } from '#contract/logic/records/cells'
 import { looksLikeXml } from '#contract/logic/records/xml-text'
 import { formatInteger } from '#contract/logic/text/format-number'

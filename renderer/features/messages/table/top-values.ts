@@ -1,10 +1,10 @@
 /** Counts the values of a column in the loaded records. Each count comes with the conditions that find those records. */
 
-import { MASK } from '#broker/base/mask'
-import { removeByteMarks } from '#broker/base/paths/byte-marks'
-import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/base/paths/json-outline'
-import { ValueView } from '#broker/base/paths/value-view'
-import { openEnvelope } from '#broker/base/paths/wrappers'
+import { removeByteMarks } from '#broker/data/paths/byte-marks'
+import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/data/paths/json-outline'
+import { ValueView } from '#broker/data/paths/value-view'
+import { openEnvelope } from '#broker/data/paths/wrappers'
+import { MASK } from '#broker/data/text/mask'
 import { compareValues, JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import type { Comparison, Condition } from '#contract/logic/filter/condition'
 import { foldCase } from '#contract/logic/filter/letter-case'

@@ -1,7 +1,7 @@
 /** Writes the SQL that applies the filter, the range and a sort or a count to the whole topic. */
 
-import { ANY_CHILD, isIndex } from '#broker/base/paths/value-view'
-import { findEnvelope } from '#broker/base/paths/wrappers'
+import { ANY_CHILD, isIndex } from '#broker/data/paths/value-view'
+import { findEnvelope } from '#broker/data/paths/wrappers'
 import { JSON_NUMBER_PATTERN, LOOSE_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { targetText } from '#contract/logic/filter/condition'
 import { isMixedCaseId } from '#contract/logic/filter/letter-case'

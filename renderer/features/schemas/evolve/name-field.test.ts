@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseJsonNode, positionAt } from '#broker/serde/json-text/json-node'
+import { parseJsonNode, positionAt } from '#broker/data/json/json-node'
 import { nameField } from './name-field.ts'
 
 const party = { type: 'record', name: 'Party', fields: [{ name: 'vatId', type: ['null', 'long'] }] }

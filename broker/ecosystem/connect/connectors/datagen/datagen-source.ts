@@ -3,8 +3,14 @@ import fs from 'node:fs'
 import { delay } from '../../../../base/clock.ts'
 import { describeError } from '../../../../base/logger.ts'
 import { SeededRandom } from '../../../../base/random.ts'
-import { formatJavaText } from '../../../../serde/model/java-text.ts'
-import { type Data, findField, STRING_SCHEMA, Struct, type Value } from '../../../../serde/model/schema.ts'
+import { formatJavaText } from '../../../../data/serde/model/java-text.ts'
+import {
+  type Data,
+  findField,
+  STRING_SCHEMA,
+  Struct,
+  type Value,
+} from '../../../../data/serde/model/schema.ts'
 import { ConfigError } from '../../errors.ts'
 import type { OffsetFields, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { type Settings } from '../../settings.ts'

@@ -1,13 +1,13 @@
 /** Makes up records for an Avro schema, following the `arg.properties` of its types. */
 
 import { z } from 'zod'
-import { parseAvroSchema } from '../../../../serde/avro/avro-codec.ts'
-import { type AvroType } from '../../../../serde/avro/avro-type.ts'
-import { stringifyExactly } from '../../../../serde/json-text/exact-json.ts'
-import { parseJsonNode } from '../../../../serde/json-text/json-node.ts'
-import { compileAvroSchema } from '../../../../serde/model/avro-reader.ts'
-import { DataError } from '../../../../serde/model/data-error.ts'
-import { readJsonValue } from '../../../../serde/model/read-json.ts'
+import { parseJsonNode } from '../../../../data/json/json-node.ts'
+import { parseAvroSchema } from '../../../../data/serde/avro/avro-codec.ts'
+import { type AvroType } from '../../../../data/serde/avro/avro-type.ts'
+import { stringifyExactly } from '../../../../data/serde/json-text/exact-json.ts'
+import { compileAvroSchema } from '../../../../data/serde/model/avro-reader.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { readJsonValue } from '../../../../data/serde/model/read-json.ts'
 import {
   LOGICAL_NAMES,
   type Schema,
@@ -15,8 +15,8 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../serde/model/schema.ts'
-import { Decimal } from '../../../../serde/values/decimal.ts'
+} from '../../../../data/serde/model/schema.ts'
+import { Decimal } from '../../../../data/serde/values/decimal.ts'
 import { UnsupportedError } from '../../errors.ts'
 import { compileTextPattern } from './text-from-pattern.ts'
 

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import type { Clock } from '../../../../base/clock.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import {
   type Data,
   type Field,
@@ -13,10 +13,10 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../serde/model/schema.ts'
-import { isPlaceholder } from '../../../../serde/model/unavailable-values.ts'
-import { writeReadableJson } from '../../../../serde/model/write-json.ts'
-import { Decimal } from '../../../../serde/values/decimal.ts'
+} from '../../../../data/serde/model/schema.ts'
+import { isPlaceholder } from '../../../../data/serde/model/unavailable-values.ts'
+import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import { Decimal } from '../../../../data/serde/values/decimal.ts'
 import { JAVA_DIFFERENCES, replacesNullOnJava } from '../../checks/java-differences.ts'
 import type { ConnectRecord, Header, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

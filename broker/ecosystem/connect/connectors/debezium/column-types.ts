@@ -1,5 +1,5 @@
 /** The column types that Debezium maps in the same way for all databases. */
-import { VARIABLE_DECIMAL_NAME } from '../../../../serde/model/connect-types.ts'
+import { VARIABLE_DECIMAL_NAME } from '../../../../data/serde/model/connect-types.ts'
 import {
   LOGICAL_NAMES,
   type PrimitiveType,
@@ -7,8 +7,8 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../serde/model/schema.ts'
-import { Decimal } from '../../../../serde/values/decimal.ts'
+} from '../../../../data/serde/model/schema.ts'
+import { Decimal } from '../../../../data/serde/values/decimal.ts'
 import type { Settings } from '../../settings.ts'
 
 /** The schema of a column, and the function that reads the text of its values. */

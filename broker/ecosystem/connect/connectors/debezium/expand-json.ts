@@ -1,9 +1,9 @@
 /** Turns the JSON text of an outbox into data with a schema, which Avro and Protobuf need. */
 import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../serde/json-text/json-node.ts'
-import { parseInteger, readJsonValue, readSchemalessJson } from '../../../../serde/model/read-json.ts'
-import type { Data, Schema } from '../../../../serde/model/schema.ts'
-import { fitsDouble } from '../../../../serde/values/decimal.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../data/json/json-node.ts'
+import { parseInteger, readJsonValue, readSchemalessJson } from '../../../../data/serde/model/read-json.ts'
+import type { Data, Schema } from '../../../../data/serde/model/schema.ts'
+import { fitsDouble } from '../../../../data/serde/values/decimal.ts'
 
 const MAX_CACHED_SCHEMAS = 1_000
 

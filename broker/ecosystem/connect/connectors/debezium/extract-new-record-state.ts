@@ -1,6 +1,6 @@
 /** Debezium's ExtractNewRecordState: replaces a change event with its row. */
 
-import { DataError } from '../../../../serde/model/data-error.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
 import {
   cacheBySchema,
   type Data,
@@ -8,7 +8,7 @@ import {
   OPTIONAL_STRING_SCHEMA,
   Struct,
   type StructSchema,
-} from '../../../../serde/model/schema.ts'
+} from '../../../../data/serde/model/schema.ts'
 import type { TransformPlugin } from '../../plugin.ts'
 import { refused, type Settings } from '../../settings.ts'
 import {

@@ -1,7 +1,7 @@
 /** Debezium's outbox EventRouter: turns each inserted row of an outbox table into the message that it describes. */
 
-import { CONNECT_TIME_TYPES } from '../../../../serde/model/connect-types.ts'
-import { DataError } from '../../../../serde/model/data-error.ts'
+import { CONNECT_TIME_TYPES } from '../../../../data/serde/model/connect-types.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
 import {
   cacheBySchema,
   type Data,
@@ -9,7 +9,7 @@ import {
   type Schema,
   Struct,
   type StructSchema,
-} from '../../../../serde/model/schema.ts'
+} from '../../../../data/serde/model/schema.ts'
 import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
 import { ConfigError } from '../../errors.ts'
 import type { TransformPlugin } from '../../plugin.ts'

@@ -10,7 +10,7 @@
  */
 import { assert } from '../../../../base/assert.ts'
 import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { writeReadableJson } from '../../../../serde/model/write-json.ts'
+import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import type { ConnectRecord, Notes, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

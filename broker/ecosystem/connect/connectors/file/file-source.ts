@@ -2,8 +2,8 @@
 import fs from 'node:fs/promises'
 import { delay } from '../../../../base/clock.ts'
 import { MIB } from '../../../../base/units.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
-import { NULL_DATA, STRING_SCHEMA } from '../../../../serde/model/schema.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { NULL_DATA, STRING_SCHEMA } from '../../../../data/serde/model/schema.ts'
 import type { SourcePlugin } from '../../plugin.ts'
 
 const READ_BYTES = MIB / 4

@@ -1,10 +1,10 @@
 /** Turns records into the requests of Confluent's HTTP sink, as its documentation describes them. */
 
 import { z } from 'zod'
-import { basicAuthorization } from '../../../../http/http-client.ts'
-import { DataError } from '../../../../serde/model/data-error.ts'
-import { formatJavaText } from '../../../../serde/model/java-text.ts'
-import { writeReadableJson } from '../../../../serde/model/write-json.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { formatJavaText } from '../../../../data/serde/model/java-text.ts'
+import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import { basicAuthorization } from '../../../../system/http/http-client.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import { type PluginContext, type SinkRecord } from '../../plugin.ts'
 import { type Settings } from '../../settings.ts'

@@ -1,12 +1,12 @@
 /** Writes records to Elasticsearch or OpenSearch, as documents. */
 
 import { MIB } from '../../../../base/units.ts'
-import type { ServiceClient } from '../../../../http/service-client.ts'
-import { isTemporaryStatus } from '../../../../http/service-error.ts'
-import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
-import { formatJavaText } from '../../../../serde/model/java-text.ts'
-import { isMap, Struct } from '../../../../serde/model/schema.ts'
-import { writeReadableJson } from '../../../../serde/model/write-json.ts'
+import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
+import { formatJavaText } from '../../../../data/serde/model/java-text.ts'
+import { isMap, Struct } from '../../../../data/serde/model/schema.ts'
+import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import type { ServiceClient } from '../../../../system/http/service-client.ts'
+import { isTemporaryStatus } from '../../../../system/http/service-error.ts'
 import { ConfigError, describeCause, RetriableError } from '../../errors.ts'
 import type { PluginContext, SinkContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { type Schema, STRING_SCHEMA } from '../../../../serde/model/schema.ts'
-import { UTC } from '../../../../serde/values/time-zone.ts'
+import { type Schema, STRING_SCHEMA } from '../../../../data/serde/model/schema.ts'
+import { UTC } from '../../../../data/serde/values/time-zone.ts'
 import { findLoss, isOutOfRange, roundForColumn } from './column-fit.ts'
 import type { Column, Database } from './database.ts'
 

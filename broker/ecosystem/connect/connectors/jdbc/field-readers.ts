@@ -1,12 +1,12 @@
 /** Converts the values of a database to Connect's data, for the JDBC source. */
 
 import { toInt64 } from '../../../../base/int64.ts'
-import { formatTime, parseLogicalTime } from '../../../../serde/avro/logical-time.ts'
-import { DataError } from '../../../../serde/model/data-error.ts'
-import { parseInteger } from '../../../../serde/model/read-json.ts'
-import { LOGICAL_NAMES, type Schema, type Value } from '../../../../serde/model/schema.ts'
-import { Decimal, shiftDecimal } from '../../../../serde/values/decimal.ts'
-import type { TimeZone } from '../../../../serde/values/time-zone.ts'
+import { formatTime, parseLogicalTime } from '../../../../data/serde/avro/logical-time.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { parseInteger } from '../../../../data/serde/model/read-json.ts'
+import { LOGICAL_NAMES, type Schema, type Value } from '../../../../data/serde/model/schema.ts'
+import { Decimal, shiftDecimal } from '../../../../data/serde/values/decimal.ts'
+import type { TimeZone } from '../../../../data/serde/values/time-zone.ts'
 import type { Column, ColumnKind } from './database.ts'
 import { DAY_NANOS, findJumpNanos, parseNanos, toInstantNanos, toLocalNanos } from './sql-times.ts'
 

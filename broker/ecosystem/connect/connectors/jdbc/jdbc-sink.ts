@@ -1,8 +1,8 @@
 /** The three classes that are called JdbcSinkConnector. They differ in the names of their settings. */
 
-import { DataError } from '../../../../serde/model/data-error.ts'
-import { Struct } from '../../../../serde/model/schema.ts'
-import { UTC } from '../../../../serde/values/time-zone.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { Struct } from '../../../../data/serde/model/schema.ts'
+import { UTC } from '../../../../data/serde/values/time-zone.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { Finding, PluginContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
 import {

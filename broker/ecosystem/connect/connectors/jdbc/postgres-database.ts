@@ -2,7 +2,7 @@
 
 import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import { fieldsOf } from '../../../../base/objects.ts'
-import { DataError } from '../../../../serde/model/data-error.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
 import { readPostgresType } from '../postgres/postgres-catalog.ts'
 import { connectToPostgres, type PostgresAddress, quoteIdentifier } from '../postgres/postgres-client.ts'
 import { parseBytea } from '../postgres/postgres-text.ts'

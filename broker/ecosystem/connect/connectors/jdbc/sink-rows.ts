@@ -1,6 +1,6 @@
 /** Turns the records of a JDBC sink into the changes of rows. */
 
-import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
+import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
 import {
   type Data,
   type Field,
@@ -9,10 +9,10 @@ import {
   STRING_SCHEMA,
   Struct,
   type Value,
-} from '../../../../serde/model/schema.ts'
-import { isPlaceholder } from '../../../../serde/model/unavailable-values.ts'
-import { writeReadableJson } from '../../../../serde/model/write-json.ts'
-import type { TimeZone } from '../../../../serde/values/time-zone.ts'
+} from '../../../../data/serde/model/schema.ts'
+import { isPlaceholder } from '../../../../data/serde/model/unavailable-values.ts'
+import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import type { TimeZone } from '../../../../data/serde/values/time-zone.ts'
 import type { SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition } from '../../settings.ts'
 import { hasEnvelopeFields, isChangeRecord, type SchemaOutline } from '../debezium/change-records.ts'

@@ -1,9 +1,9 @@
 /** Converts between nanoseconds and the times of SQL, for all years that PostgreSQL has. */
 
 import { DAY_MS } from '../../../../base/units.ts'
-import { toInstantMs } from '../../../../base/zone-offset.ts'
-import { parseLogicalTime } from '../../../../serde/avro/logical-time.ts'
-import { type TimeZone } from '../../../../serde/values/time-zone.ts'
+import { parseLogicalTime } from '../../../../data/serde/avro/logical-time.ts'
+import { type TimeZone } from '../../../../data/serde/values/time-zone.ts'
+import { toInstantMs } from '../../../../data/time/zone-offset.ts'
 import { parseDateTime, splitDate } from '../postgres/postgres-text.ts'
 
 /** The length of a day. */

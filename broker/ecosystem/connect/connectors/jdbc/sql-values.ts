@@ -1,14 +1,14 @@
 /** Converts Connect's data to the values of a database, for the JDBC sink. The type of the column decides their form. */
 
-import type { TimeType } from '../../../../serde/avro/logical-time.ts'
-import { parseJsonNode } from '../../../../serde/json-text/json-node.ts'
+import { parseJsonNode } from '../../../../data/json/json-node.ts'
+import type { TimeType } from '../../../../data/serde/avro/logical-time.ts'
 import {
   CONNECT_TIME_TYPES,
   readDecimalParameters,
   VARIABLE_DECIMAL_NAME,
-} from '../../../../serde/model/connect-types.ts'
-import { DataError } from '../../../../serde/model/data-error.ts'
-import { readSchemalessJson } from '../../../../serde/model/read-json.ts'
+} from '../../../../data/serde/model/connect-types.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { readSchemalessJson } from '../../../../data/serde/model/read-json.ts'
 import {
   isArray,
   isMap,
@@ -16,11 +16,11 @@ import {
   type Schema,
   Struct,
   type Value,
-} from '../../../../serde/model/schema.ts'
-import { writeReadableJson } from '../../../../serde/model/write-json.ts'
-import { shortestFloat } from '../../../../serde/shortest-float.ts'
-import { Decimal, powerOfTen } from '../../../../serde/values/decimal.ts'
-import type { TimeZone } from '../../../../serde/values/time-zone.ts'
+} from '../../../../data/serde/model/schema.ts'
+import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import { shortestFloat } from '../../../../data/serde/shortest-float.ts'
+import { Decimal, powerOfTen } from '../../../../data/serde/values/decimal.ts'
+import type { TimeZone } from '../../../../data/serde/values/time-zone.ts'
 import { describeCause } from '../../errors.ts'
 import { formatShape, withSrid } from '../postgres/postgres-shapes.ts'
 import type { Column, Database, SqlValue } from './database.ts'

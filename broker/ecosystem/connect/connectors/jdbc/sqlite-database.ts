@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import type { SQLOutputValue } from 'node:sqlite'
 import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
+import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'

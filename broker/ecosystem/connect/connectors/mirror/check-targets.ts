@@ -4,8 +4,8 @@
  */
 import pMap from 'p-map'
 import { countOf } from '../../../../base/count-of.ts'
-import { keepsLess, readRetention } from '../../../../base/topic-retention.ts'
 import type { ClusterMetadata, ConfigDescription, TopicPartition } from '../../../../client/index.ts'
+import { keepsLess, readRetention } from '../../../../model/topic-retention.ts'
 import { Settings } from '../../settings.ts'
 import type { CheckedSides } from './checked-sides.ts'
 import { type MirrorProblem, withoutAllowed } from './mirror-problem.ts'

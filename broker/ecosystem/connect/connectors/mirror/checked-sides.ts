@@ -8,8 +8,8 @@ import {
   pollRanges,
   type TopicPartition,
 } from '../../../../client/index.ts'
-import type { RecordView } from '../../../../wire/record.ts'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../../../wire/special-timestamps.ts'
+import type { RecordView } from '../../../../protocol/record.ts'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../../../protocol/special-timestamps.ts'
 import type { Config } from '../../settings.ts'
 import type { MirrorNames } from './mirror-names.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseProperties } from '../../../../base/java-properties.ts'
+import { parseProperties } from '../../../../data/text/java-properties.ts'
 import { readMirrorFile } from './mirror-file.ts'
 
 const BASE = 'clusters = A, B\nA.bootstrap.servers = a:9092\nB.bootstrap.servers = b:9092\n'

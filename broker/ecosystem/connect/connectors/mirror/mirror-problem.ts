@@ -1,6 +1,7 @@
 /** Why a mirror is refused, and how the user can give up the guarantee. */
-import type { MirrorAllowance } from '../../../../base/allowances.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import type { MirrorAllowance } from '../../../../model/allowances.ts'
 import { type Config, splitList } from '../../settings.ts'
 import { ALLOW_SETTING } from './mirror-settings.ts'
 

@@ -4,10 +4,10 @@
  */
 import { clampInt64 } from '../../../../base/int64.ts'
 import type { TopicPartition } from '../../../../client/index.ts'
-import { KafkaError } from '../../../../wire/kafka-error.ts'
-import { Reader } from '../../../../wire/reader.ts'
-import { RecordCursor, varintSize, writeVarint } from '../../../../wire/record.ts'
-import { Writer } from '../../../../wire/writer.ts'
+import { KafkaError } from '../../../../protocol/kafka-error.ts'
+import { Reader } from '../../../../protocol/reader.ts'
+import { RecordCursor, varintSize, writeVarint } from '../../../../protocol/record.ts'
+import { Writer } from '../../../../protocol/writer.ts'
 
 /** Says that the mirror from one cluster to another was running. */
 export interface Heartbeat {

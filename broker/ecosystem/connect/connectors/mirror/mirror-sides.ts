@@ -10,7 +10,7 @@ import {
   type MappedProperties,
   type TopicPartition,
 } from '../../../../client/index.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext, SourceTarget } from '../../plugin.ts'
 import type { Config, Settings } from '../../settings.ts'

@@ -14,8 +14,8 @@ import {
   TopicReplacedError,
 } from '../../../../client/index.ts'
 import { RecordPacker } from '../../../../client/producer/record-packer.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
-import type { RecordView } from '../../../../wire/record.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import type { RecordView } from '../../../../protocol/record.ts'
 import { RetriableError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Mirror } from './mirror-sides.ts'

@@ -5,9 +5,9 @@
 
 import { murmur2 } from '../../../../client/index.ts'
 import { FetchedBatches } from '../../../../client/records/fetched-batches.ts'
-import { KafkaError } from '../../../../wire/kafka-error.ts'
-import { splitLogEntries } from '../../../../wire/legacy-messages.ts'
-import type { RecordView } from '../../../../wire/record.ts'
+import { KafkaError } from '../../../../protocol/kafka-error.ts'
+import { splitLogEntries } from '../../../../protocol/legacy-messages.ts'
+import type { RecordView } from '../../../../protocol/record.ts'
 import type { Mirror } from './mirror-sides.ts'
 
 const PROBE_TIMEOUT_MS = 5_000

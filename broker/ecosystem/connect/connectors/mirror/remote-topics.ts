@@ -1,13 +1,13 @@
 /** Creates the topics of the target, with the partitions and configs of their sources. */
 import { describeError } from '../../../../base/logger.ts'
-import { toLimit } from '../../../../base/topic-retention.ts'
 import type {
   ClusterMetadata,
   ConfigChange,
   ConfigDescription,
   TopicMetadata,
 } from '../../../../client/index.ts'
-import { KafkaError } from '../../../../wire/kafka-error.ts'
+import { toLimit } from '../../../../model/topic-retention.ts'
+import { KafkaError } from '../../../../protocol/kafka-error.ts'
 import { createFilter } from './mirror-names.ts'
 import type { Mirror, MirrorSide } from './mirror-sides.ts'
 

@@ -2,7 +2,7 @@
 
 import { delay } from '../../../../base/clock.ts'
 import type { KafkaClient, MappedProperties } from '../../../../client/index.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import { BUILT_IN_PLUGINS } from '../../catalog.ts'
 import { FixedWorker } from '../../runtime/fixed-worker.ts'
 import { LogLevels } from '../../runtime/log-levels.ts'

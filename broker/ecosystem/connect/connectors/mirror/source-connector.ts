@@ -11,7 +11,7 @@ import {
   type TopicMetadata,
   type TopicPartition,
 } from '../../../../client/index.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
 import type { SourceContext, SourcePlugin } from '../../plugin.ts'
 import { findTargetProblems, type TargetCheck } from './check-targets.ts'

@@ -3,7 +3,7 @@
  * copies there, so records alone prove nothing.
  */
 import type { PartitionRange, TopicPartition } from '../../../../client/index.ts'
-import type { RecordView } from '../../../../wire/record.ts'
+import type { RecordView } from '../../../../protocol/record.ts'
 import type { CheckedSides } from './checked-sides.ts'
 
 /** Markers and aborted records can follow the newest record. */

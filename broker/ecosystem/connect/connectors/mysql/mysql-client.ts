@@ -5,7 +5,7 @@ import type { Connection, ConnectionOptions, FieldPacket, QueryOptions } from 'm
 import { z } from 'zod'
 import { describeError } from '../../../../base/logger.ts'
 import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
+import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import type { PostgresAddress } from '../postgres/postgres-client.ts'
 import { type SessionContext, watchAnswer } from '../watch-answer.ts'

@@ -3,7 +3,7 @@
 import { ChangeNotifier } from '../../../../base/change-notifier.ts'
 import { delay } from '../../../../base/clock.ts'
 import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import type { SourceBatch } from '../../plugin.ts'
 import { limitFetch } from '../debezium/capture-settings.ts'
 import { snapshotMarker } from '../debezium/change-events.ts'

@@ -1,17 +1,17 @@
 /** Maps the column types of MySQL and MariaDB to Debezium's. Values come from a query or from the binary log. */
 
 import { assert } from '../../../../base/assert.ts'
-import { parseLogicalTime } from '../../../../serde/avro/logical-time.ts'
-import { DataError } from '../../../../serde/model/data-error.ts'
-import { parseInteger } from '../../../../serde/model/read-json.ts'
+import { parseLogicalTime } from '../../../../data/serde/avro/logical-time.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { parseInteger } from '../../../../data/serde/model/read-json.ts'
 import {
   LOGICAL_NAMES,
   type PrimitiveType,
   type Schema,
   Struct,
   type Value,
-} from '../../../../serde/model/schema.ts'
-import { formatGuid } from '../../../../serde/schema-frame.ts'
+} from '../../../../data/serde/model/schema.ts'
+import { formatGuid } from '../../../../protocol/schema-frame.ts'
 import type { Settings } from '../../settings.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
 import { GEOMETRY, POINT, toPoint, vectorSchema } from '../debezium/spatial-types.ts'

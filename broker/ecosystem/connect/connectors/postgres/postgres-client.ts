@@ -2,7 +2,7 @@
 import type { Client, QueryArrayResult } from 'pg'
 import { describeError } from '../../../../base/logger.ts'
 import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import { type SessionContext, watchAnswer } from '../watch-answer.ts'
 

@@ -1,7 +1,8 @@
 /** Finds the tables of a connector, publishes them, and names those whose changes the stream will not contain. */
-import { TRACE_PHRASES } from '../../../../base/fixed-phrases.ts'
+
 import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { TRACE_PHRASES } from '../../../../model/fixed-phrases.ts'
 import type { Settings } from '../../settings.ts'
 import { createTableFilter, quoteTableName, type TableName } from './postgres-catalog.ts'
 import { type PostgresSession, quoteIdentifier } from './postgres-client.ts'

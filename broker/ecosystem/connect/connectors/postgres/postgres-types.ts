@@ -1,8 +1,8 @@
 /** Maps PostgreSQL's types to the schemas and values of Debezium. */
 import { toInt64 } from '../../../../base/int64.ts'
 import { DAY_MS } from '../../../../base/units.ts'
-import { LOGICAL_NAMES, type Schema, type Value } from '../../../../serde/model/schema.ts'
-import { writeReadableJson } from '../../../../serde/model/write-json.ts'
+import { LOGICAL_NAMES, type Schema, type Value } from '../../../../data/serde/model/schema.ts'
+import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
 import type { Settings } from '../../settings.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
 import { mapShapeType } from './postgres-shapes.ts'

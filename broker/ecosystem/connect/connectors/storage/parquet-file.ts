@@ -3,8 +3,8 @@ import fs from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { describeError } from '../../../../base/logger.ts'
-import { CONNECT_TIME_TYPES, readDecimalParameters } from '../../../../serde/model/connect-types.ts'
-import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
+import { CONNECT_TIME_TYPES, readDecimalParameters } from '../../../../data/serde/model/connect-types.ts'
+import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
 import {
   cacheBySchema,
   isArray,
@@ -14,9 +14,9 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../serde/model/schema.ts'
-import { UTC } from '../../../../serde/values/time-zone.ts'
-import { openDuckDb, readJsonLinesSql, writeParquetSql } from '../../../parquet.ts'
+} from '../../../../data/serde/model/schema.ts'
+import { UTC } from '../../../../data/serde/values/time-zone.ts'
+import { openDuckDb, readJsonLinesSql, writeParquetSql } from '../../../../system/files/parquet.ts'
 import { type SqlValue } from '../jdbc/database.ts'
 import { toColumn, toSqlValue } from '../jdbc/sql-values.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'

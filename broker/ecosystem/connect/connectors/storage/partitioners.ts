@@ -1,11 +1,11 @@
 /** Chooses the folder of a record within its topic. */
 
 import { HOUR_MS } from '../../../../base/units.ts'
-import { toInstantMs } from '../../../../base/zone-offset.ts'
-import { DataError } from '../../../../serde/model/data-error.ts'
-import { formatJavaText, toTimeMs } from '../../../../serde/model/java-text.ts'
-import { type Data, findField, isMap, Struct } from '../../../../serde/model/schema.ts'
-import { findTimeZone, type TimeZone } from '../../../../serde/values/time-zone.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { formatJavaText, toTimeMs } from '../../../../data/serde/model/java-text.ts'
+import { type Data, findField, isMap, Struct } from '../../../../data/serde/model/schema.ts'
+import { findTimeZone, type TimeZone } from '../../../../data/serde/values/time-zone.ts'
+import { toInstantMs } from '../../../../data/time/zone-offset.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { PluginContext, SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'

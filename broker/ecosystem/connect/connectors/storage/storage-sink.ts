@@ -6,9 +6,9 @@
 
 import { createHash } from 'node:crypto'
 import { MIB } from '../../../../base/units.ts'
-import { DataError } from '../../../../serde/model/data-error.ts'
-import { type Schema } from '../../../../serde/model/schema.ts'
-import { writeJsonSchema } from '../../../../serde/model/write-json.ts'
+import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { type Schema } from '../../../../data/serde/model/schema.ts'
+import { writeJsonSchema } from '../../../../data/serde/model/write-json.ts'
 import type {
   PluginContext,
   RecordOrigin,

@@ -1,17 +1,17 @@
 import avro from 'avsc'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { systemRuntime } from '../../../../index.ts'
 import {
   LOGICAL_NAMES,
   type Schema,
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../serde/model/schema.ts'
-import { writeReadableJson } from '../../../../serde/model/write-json.ts'
-import { openSchemaCodec } from '../../../../serde/open-schema-codec.ts'
-import { withSchemaFrame } from '../../../../serde/schema-frame.ts'
-import { Decimal } from '../../../../serde/values/decimal.ts'
+} from '../../../../data/serde/model/schema.ts'
+import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import { openSchemaCodec } from '../../../../data/serde/open-schema-codec.ts'
+import { Decimal } from '../../../../data/serde/values/decimal.ts'
+import { systemRuntime } from '../../../../index.ts'
+import { withSchemaFrame } from '../../../../protocol/schema-frame.ts'
 import type { NoteChange } from '../../plugin.ts'
 import { Settings } from '../../settings.ts'
 import { createPluginContext } from '../../tasks/run-job.ts'

@@ -1,19 +1,19 @@
 /** The converters for Avro, Protobuf and JSON Schema, which keep their schemas in a registry. */
 
 import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { TRACE_PHRASES } from '../../../../base/fixed-phrases.ts'
 import { describeError } from '../../../../base/logger.ts'
-import type { HttpEndpoint } from '../../../../http/http-client.ts'
-import { findServiceError, nullIfNotFound, nullIfStatus } from '../../../../http/service-error.ts'
-import { askVerdict } from '../../../../registry-client/ask-verdict.ts'
-import { findSubject } from '../../../../registry-client/find-subject.ts'
-import { RegistryClient, type SubjectSchema } from '../../../../registry-client/registry-client.ts'
-import { findRuleRefusal, loadConditions } from '../../../../registry-client/write-rules.ts'
-import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
-import { type Data, NULL_DATA, type Schema, type Value } from '../../../../serde/model/schema.ts'
-import type { SchemaFormat } from '../../../../serde/model/schema-format.ts'
-import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../../serde/schema-frame.ts'
-import type { SchemaType } from '../../../../serde/schema-source.ts'
+import { askVerdict } from '../../../../client/registry/ask-verdict.ts'
+import { findSubject } from '../../../../client/registry/find-subject.ts'
+import { RegistryClient, type SubjectSchema } from '../../../../client/registry/registry-client.ts'
+import { findRuleRefusal, loadConditions } from '../../../../client/registry/write-rules.ts'
+import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
+import { type Data, NULL_DATA, type Schema, type Value } from '../../../../data/serde/model/schema.ts'
+import type { SchemaFormat } from '../../../../data/serde/model/schema-format.ts'
+import type { SchemaType } from '../../../../data/serde/schema-source.ts'
+import { TRACE_PHRASES } from '../../../../model/fixed-phrases.ts'
+import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../../protocol/schema-frame.ts'
+import type { HttpEndpoint } from '../../../../system/http/http-client.ts'
+import { findServiceError, nullIfNotFound, nullIfStatus } from '../../../../system/http/service-error.ts'
 import { ConfigError, describeCause, RetriableError } from '../../errors.ts'
 import type { Converter, ConverterPlugin, NoteChange, PluginContext } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
@@ -81,17 +81,17 @@ const FORMATS: readonly (readonly [string, SchemaType, () => Promise<SchemaForma
   [
     'avro.AvroConverter',
     'AVRO',
-    async () => (await import('../../../../serde/model/avro-format.ts')).avroFormat,
+    async () => (await import('../../../../data/serde/model/avro-format.ts')).avroFormat,
   ],
   [
     'protobuf.ProtobufConverter',
     'PROTOBUF',
-    async () => (await import('../../../../serde/model/protobuf-format.ts')).protobufFormat,
+    async () => (await import('../../../../data/serde/model/protobuf-format.ts')).protobufFormat,
   ],
   [
     'json.JsonSchemaConverter',
     'JSON',
-    async () => (await import('../../../../serde/model/json-schema-format.ts')).jsonSchemaFormat,
+    async () => (await import('../../../../data/serde/model/json-schema-format.ts')).jsonSchemaFormat,
   ],
 ]
 

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { MIB, MINUTE_MS } from '../../../../base/units.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 
 const COPY_GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies'
 const DOWNLOAD_TIMEOUT_MS = 30 * MINUTE_MS

@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises'
 import yauzl from 'yauzl'
 import { describeError } from '../../../../base/logger.ts'
 import { MIB } from '../../../../base/units.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import { type JavaClass } from './java-folder.ts'
 import { writeJar } from './write-jar.ts'
 

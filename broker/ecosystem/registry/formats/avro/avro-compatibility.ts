@@ -10,7 +10,7 @@ import {
   nameOfType,
   type RecordField,
   type RecordType,
-} from '../../../../serde/avro/avro-type.ts'
+} from '../../../../data/serde/avro/avro-type.ts'
 import { describeDifference, type Incompatibility } from '../schema-format.ts'
 
 /** For each reader type, the writer types that can be promoted to it. */

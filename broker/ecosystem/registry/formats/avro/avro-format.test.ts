@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { openAvroCodec } from '../../../../serde/avro/avro-codec.ts'
-import { PRIMITIVES, type Primitive } from '../../../../serde/avro/avro-type.ts'
-import type { JsonValue } from '../../../../serde/json-text/exact-json.ts'
-import type { ReferencedSchema } from '../../../../serde/schema-source.ts'
+import { openAvroCodec } from '../../../../data/serde/avro/avro-codec.ts'
+import { PRIMITIVES, type Primitive } from '../../../../data/serde/avro/avro-type.ts'
+import type { JsonValue } from '../../../../data/serde/json-text/exact-json.ts'
+import type { ReferencedSchema } from '../../../../data/serde/schema-source.ts'
 import { expectCompatibilityLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { avroFormat } from './avro-format.ts'
 

@@ -1,10 +1,10 @@
 /** Avro schemas in the registry. */
 
-import { toAvroJson } from '../../../../serde/avro/avro-codec.ts'
-import { listTypes } from '../../../../serde/avro/avro-names.ts'
-import type { AvroType } from '../../../../serde/avro/avro-type.ts'
-import { type NamedTypes, parseAvroType } from '../../../../serde/avro/parse-avro.ts'
-import { compactJson, parseExactJson } from '../../../../serde/json-text/exact-json.ts'
+import { toAvroJson } from '../../../../data/serde/avro/avro-codec.ts'
+import { listTypes } from '../../../../data/serde/avro/avro-names.ts'
+import type { AvroType } from '../../../../data/serde/avro/avro-type.ts'
+import { type NamedTypes, parseAvroType } from '../../../../data/serde/avro/parse-avro.ts'
+import { compactJson, parseExactJson } from '../../../../data/serde/json-text/exact-json.ts'
 import { normalizeJson } from '../normalize-json.ts'
 import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { findReadProblems } from './avro-compatibility.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { InvalidSchemaError } from '../../../../serde/schema-source.ts'
+import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
 import { jsonSchemaFormat } from './json-schema-format.ts'
 
 const DRAFT_2020 = 'https://json-schema.org/draft/2020-12/schema'

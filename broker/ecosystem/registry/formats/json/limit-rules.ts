@@ -3,8 +3,8 @@
  * tighten one.
  */
 
-import { pointerTo } from '../../../../serde/json/json-reader.ts'
-import type { JsonValue } from '../../../../serde/json-text/exact-json.ts'
+import { pointerTo } from '../../../../data/serde/json/json-reader.ts'
+import type { JsonValue } from '../../../../data/serde/json-text/exact-json.ts'
 import { describeDifference } from '../schema-format.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import type { LimitName } from './incompatibility-type.ts'

@@ -4,8 +4,8 @@
  * member per shape.
  */
 
-import type { JsonValue } from '../../../../serde/json-text/exact-json.ts'
-import { type JsonObject } from '../../../../serde/json-text/exact-json.ts'
+import type { JsonValue } from '../../../../data/serde/json-text/exact-json.ts'
+import { type JsonObject } from '../../../../data/serde/json-text/exact-json.ts'
 
 /** One schema or subschema in normalized form. */
 export interface SchemaNode {

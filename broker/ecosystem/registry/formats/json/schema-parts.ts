@@ -3,9 +3,9 @@
  * part and an enum part.
  */
 
-import { itemsOf, stringsOf } from '../../../../serde/json/json-reader.ts'
-import type { SchemaDraft } from '../../../../serde/json/schema-draft.ts'
-import { type JsonObject, sortedJson } from '../../../../serde/json-text/exact-json.ts'
+import { itemsOf, stringsOf } from '../../../../data/serde/json/json-reader.ts'
+import type { SchemaDraft } from '../../../../data/serde/json/schema-draft.ts'
+import { type JsonObject, sortedJson } from '../../../../data/serde/json-text/exact-json.ts'
 import { findUndeclaredGroups, keywordsOfGroup, keywordsOfType } from './keyword-groups.ts'
 import type { CombinedCriterion, SchemaNode, SchemaShape } from './schema-node.ts'
 import { parseArrayShape, parseObjectShape } from './structure-shapes.ts'

@@ -1,8 +1,8 @@
 /** Reads the subschemas of one schema. */
 
-import { childAt, type SchemaLocation } from '../../../../serde/json/schema-documents.ts'
-import { isModernDraft } from '../../../../serde/json/schema-draft.ts'
-import { isJsonObject } from '../../../../serde/json-text/exact-json.ts'
+import { childAt, type SchemaLocation } from '../../../../data/serde/json/schema-documents.ts'
+import { isModernDraft } from '../../../../data/serde/json/schema-draft.ts'
+import { isJsonObject } from '../../../../data/serde/json-text/exact-json.ts'
 import type { SchemaNode } from './schema-node.ts'
 
 /** Converts the values of keywords such as `items` and `properties` to nodes. */

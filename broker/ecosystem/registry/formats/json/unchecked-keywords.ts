@@ -3,10 +3,10 @@ import {
   childAt,
   type SchemaDocuments,
   type SchemaLocation,
-} from '../../../../serde/json/schema-documents.ts'
-import { isModernDraft } from '../../../../serde/json/schema-draft.ts'
-import { isJsonObject, sortedJson } from '../../../../serde/json-text/exact-json.ts'
-import { InvalidSchemaError } from '../../../../serde/schema-source.ts'
+} from '../../../../data/serde/json/schema-documents.ts'
+import { isModernDraft } from '../../../../data/serde/json/schema-draft.ts'
+import { isJsonObject, sortedJson } from '../../../../data/serde/json-text/exact-json.ts'
+import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
 import type { SchemaNode, SchemaShape } from './schema-node.ts'
 
 /** Where the nodes of one schema come from. */

@@ -1,7 +1,7 @@
 /** Rules for strings, numbers, `enum` and `const`. */
 
-import { formatNames } from '../../../../base/format-names.ts'
-import { pointerTo } from '../../../../serde/json/json-reader.ts'
+import { pointerTo } from '../../../../data/serde/json/json-reader.ts'
+import { formatNames } from '../../../../data/text/format-names.ts'
 import { describeDifference } from '../schema-format.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import { compareNumbers, isJsonNumber, isMultipleOf } from './json-number.ts'

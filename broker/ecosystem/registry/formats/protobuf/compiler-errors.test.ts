@@ -1,6 +1,6 @@
 /** The verdicts are those of protoc 35.1. */
 import { expect, it } from 'vitest'
-import { InvalidSchemaError } from '../../../../serde/schema-source.ts'
+import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
 import { protobufFormat } from './protobuf-format.ts'
 
 const PROTO3 = 'syntax = "proto3";'

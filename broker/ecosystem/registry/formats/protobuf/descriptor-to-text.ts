@@ -1,7 +1,7 @@
 /** Writes a file descriptor as a `.proto` file. */
 import type protobuf from 'protobufjs'
-import { parseProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
-import type { ReferencedSchema } from '../../../../serde/schema-source.ts'
+import { parseProtoFile } from '../../../../data/serde/protobuf/parse-protobuf.ts'
+import type { ReferencedSchema } from '../../../../data/serde/schema-source.ts'
 import {
   type Declaration,
   defaultJsonName,

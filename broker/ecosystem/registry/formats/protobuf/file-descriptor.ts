@@ -5,7 +5,7 @@
 import protobuf from 'protobufjs'
 import descriptorJson from 'protobufjs/google/protobuf/descriptor.json' with { type: 'json' }
 import { isObject } from '../../../../base/objects.ts'
-import { InvalidSchemaError } from '../../../../serde/schema-source.ts'
+import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
 
 /** What all parts of a descriptor have. */
 export interface Declaration {

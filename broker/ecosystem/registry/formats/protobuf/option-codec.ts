@@ -1,8 +1,8 @@
 /** Converts options between their text in a `.proto` file and their bytes in a descriptor. */
 import protobuf from 'protobufjs'
 import textFormat from 'protobufjs/ext/textformat.js'
-import { parseProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
-import { InvalidSchemaError } from '../../../../serde/schema-source.ts'
+import { parseProtoFile } from '../../../../data/serde/protobuf/parse-protobuf.ts'
+import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
 import type { ProtoOption } from './proto-statements.ts'
 
 /** What an option belongs to. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ReferencedSchema } from '../../../../serde/schema-source.ts'
+import type { ReferencedSchema } from '../../../../data/serde/schema-source.ts'
 import { expectCompatibilityLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { protobufFormat } from './protobuf-format.ts'
 

@@ -1,8 +1,8 @@
 /** Protocol Buffers schemas in the registry. */
 
-import { allMessages } from '../../../../serde/protobuf/message-indexes.ts'
-import { type ProtoFile, parseProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
-import { InvalidSchemaError } from '../../../../serde/schema-source.ts'
+import { allMessages } from '../../../../data/serde/protobuf/message-indexes.ts'
+import { type ProtoFile, parseProtoFile } from '../../../../data/serde/protobuf/parse-protobuf.ts'
+import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
 import { type ParsedSchema, RISK, type SchemaFormat } from '../schema-format.ts'
 import { findCompilerErrors } from './compiler-errors.ts'
 import { descriptorToReducedText, descriptorToText } from './descriptor-to-text.ts'

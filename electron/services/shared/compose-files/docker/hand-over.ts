@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { isLoopbackAddress } from '#broker/base/ip-address'
-import { replaceFileSync } from '#broker/files/replace-file'
+import { replaceFileSync } from '#broker/system/files/replace-file'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import type { ContainerAccess, DockerPlan } from './docker-plan.ts'
 import { planOverride } from './plan-override.ts'

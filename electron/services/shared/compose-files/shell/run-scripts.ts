@@ -3,7 +3,7 @@
 import type { ArithmeticFor, Case, Command, For, If, Redirection, While } from 'unbash'
 import { assertNever } from '#broker/base/assert'
 import { isStackOverflow } from '#broker/base/is-stack-overflow'
-import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
+import { TimeLimitError, TimeLimiter } from '#broker/system/threads/time-limit'
 import type { ComposeService } from '../compose-service.ts'
 import { parseWord } from './arithmetic.ts'
 import { assign, DECLARATION, declare } from './builtins.ts'

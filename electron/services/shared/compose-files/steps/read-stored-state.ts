@@ -3,7 +3,7 @@ import type { LocalCluster } from '#broker'
 import { getDynamicConfigs } from '#broker/client/admin/configs-admin'
 import { throwFirstError } from '#broker/client/failures'
 import type { KafkaClient } from '#broker/client/index'
-import { metadata } from '#broker/wire/generated/metadata'
+import { metadata } from '#broker/protocol/generated/metadata'
 import { nameEntity, nameResource, type StoredState } from './step.ts'
 
 /** The id of the config source DYNAMIC_TOPIC_CONFIG. */

@@ -5,8 +5,8 @@
  */
 import { assertNever } from '#broker/base/assert'
 import type { ConfigChange } from '#broker/client/admin/admin'
-import type { ScramUser } from '#broker/cluster/node-security'
 import type { Acl } from '#broker/security/acl'
+import type { ScramUser } from '#broker/server/cluster/node-security'
 import {
   type Credential,
   EMPTY_STATE,

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { fieldsOf } from '#broker/base/objects'
-import { BYTE_MARKS } from '#broker/base/paths/byte-marks'
+import { BYTE_MARKS } from '#broker/data/paths/byte-marks'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 
 /**

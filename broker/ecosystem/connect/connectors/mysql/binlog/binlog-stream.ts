@@ -2,7 +2,7 @@
 import { ChangeNotifier } from '../../../../../base/change-notifier.ts'
 import { describeError } from '../../../../../base/logger.ts'
 import { MIB } from '../../../../../base/units.ts'
-import { ConnectError } from '../../../../../serde/model/data-error.ts'
+import { ConnectError } from '../../../../../data/serde/model/data-error.ts'
 import { RetriableError } from '../../../errors.ts'
 import type { PluginContext } from '../../../plugin.ts'
 import { connectToMysql, type MysqlAddress } from '../mysql-client.ts'

@@ -1,7 +1,0 @@
-import { KafkaClient } from '../client/index.ts'
-import type { OpenClient } from '../ecosystem/connect/tasks/kafka-clients.ts'
-import { createClientRuntime } from '../launch/client-runtime.ts'
-
-/** Creates a client for the cluster that Java properties describe. */
-export const openClient: OpenClient = ({ client, access }) =>
-  new KafkaClient({ ...client, runtime: createClientRuntime(access) })
