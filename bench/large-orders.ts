@@ -2,9 +2,9 @@
 import { hash } from 'node:crypto'
 import { type KafkaClient, partitionForKey } from '#broker'
 import { DAY_MS, MIB } from '#broker/base/units'
-import { type ScanInput } from '#contract/messages'
-import { createSearchFilter } from '#contract/record-filter'
-import { SEARCH_BUDGET } from '#contract/search-plan'
+import { type ScanInput } from '#contract/services/messages'
+import { createSearchFilter } from '#contract/types/record-filter'
+import { SEARCH_BUDGET } from '#contract/types/search-plan'
 import { reportProgress } from './progress.ts'
 
 export const WEEK = {

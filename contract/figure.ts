@@ -3,7 +3,7 @@
  * does with the other kinds.
  */
 import { z } from 'zod'
-import { formatInteger } from './logic/text/format-number.ts'
+import { formatInteger } from '#broker/data/text/format-number'
 import { TimestampMs } from './values.ts'
 
 /** How a number that is not exact relates to the truth. */

@@ -5,10 +5,10 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
+import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { silentLogger } from '../../broker/base/logger.ts'
 import { type KafkaClient, systemRuntime } from '../../broker/index.ts'
-import type { ResetStrategy } from '../../contract/offsets.ts'
+import type { ResetStrategy } from '../../contract/services/offsets.ts'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
 import { createOffsetsService } from '../../electron/services/offsets/offsets-service.ts'
 import { OFFSETS_FILE } from '../../electron/services/offsets/reset-command.ts'

@@ -9,9 +9,9 @@ import { pickSeed } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import type { TopicTarget } from '#contract/copy'
-import { ExportFormat } from '#contract/messages'
-import { FormatName, getFormatsStorageKey, type PayloadFormat } from '#contract/payload-formats'
+import type { TopicTarget } from '#contract/services/copy'
+import { ExportFormat } from '#contract/services/messages'
+import { FormatName, getFormatsStorageKey, type PayloadFormat } from '#contract/types/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import {
   CALL_CONTEXT,

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { Masker, type MaskerRules } from '#broker/data/masking/masker'
 import { skipUnless } from '#broker/testing/requirements'
-import { DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
+import { DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/types/default-masking'
 import {
   GUESSED_LISTS,
   GUESSED_TEXTS,

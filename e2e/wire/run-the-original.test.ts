@@ -6,7 +6,7 @@ import { MYSQLD, startMysql } from '#broker/ecosystem/connect/testing/mysql-serv
 import { useQuickJava } from '#broker/ecosystem/connect/testing/quick-java'
 import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { withSettings } from '#contract/logic/connect/connector-secrets'
+import { withSettings } from '#logic/connect/connector-secrets'
 import { offerOriginal } from '../../electron/services/connect/find-offers.ts'
 
 const FOLDER = process.env['LOUPE_JAVA_PLUGINS']

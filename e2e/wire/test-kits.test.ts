@@ -5,7 +5,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { TEST_SNIPPETS } from '#contract/logic/shell/test-snippets'
+import { TEST_SNIPPETS } from '#logic/shell/test-snippets'
 import { KitProject } from './kit-project.ts'
 
 const REPEATS = Number(process.env['LOUPE_REPEATS'] ?? 3)

@@ -1,7 +1,7 @@
 /** Typed flags. A command lists its flags once; the help, the parser and the completion are derived from the list. */
 
 import { AppError } from '#contract/errors'
-import { Allowance } from '#contract/write-plan'
+import { Allowance } from '#contract/types/write-plan'
 import { parseIntegerOption, UsageError } from '../flags/options.ts'
 
 export interface Flag<Value> {

@@ -4,7 +4,7 @@ import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import { UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
+import { UNKNOWN_LAG_REASON } from '#logic/health/lag'
 import { runInProcess } from '../testing/run-in-process.ts'
 
 const dataDirectory = createTemporaryFolder()

@@ -2,8 +2,8 @@
 
 import { describeError } from '#broker/base/logger'
 import { listMessages } from '#contract/caveat'
-import type { Connector } from '#contract/connect'
 import { numberOf } from '#contract/figure'
+import type { Connector } from '#contract/services/connect'
 import type { ClusterContext } from './read-cluster.ts'
 
 export async function listConnectors(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { DEMO_CLIENT_IDS } from '#contract/logic/demo-shop'
+import { DEMO_CLIENT_IDS } from '#logic/demo-shop'
 import { toClusterUse } from './cluster-use.ts'
 
 it("counts neither Loupe's own clients nor the demo as an application", () => {

@@ -2,7 +2,7 @@
 
 import { formatNames } from '#broker/data/text/format-names'
 import type { Application } from '#broker/model/applications/application'
-import { isDemoClient } from '#contract/logic/demo-shop'
+import { isDemoClient } from '#logic/demo-shop'
 
 export interface ClusterUse {
   readonly hasSeenClient: boolean

@@ -14,12 +14,12 @@ import {
 } from '#broker'
 import { createLogger } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
+import { asSentence } from '#broker/data/text/sentence'
 import { HttpError } from '#broker/system/http/http-error'
 import { jsonReply } from '#broker/system/http/http-reply'
 import type { HttpRequest } from '#broker/system/http/http-request'
 import type { HttpRoute } from '#broker/system/http/http-routes'
 import { type HttpServer, openHttpServer } from '#broker/system/http/http-server'
-import { asSentence } from '../services/shared/runtime/sentence.ts'
 import { createClientRoutes } from './client-routes.ts'
 
 const MAX_FREEZE_SECONDS = 86_400

@@ -3,11 +3,11 @@
 import { throwFirstError } from '#broker/client/failures'
 import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } from '#broker/client/index'
 import { formatNames } from '#broker/data/text/format-names'
+import { plural } from '#broker/data/text/format-number'
 import { decodeSubscribedTopics } from '#broker/protocol/consumer-protocol'
 import { describeGroups } from '#broker/protocol/generated/describe-groups'
 import { compileTopicRegex } from '#broker/server/group/consumer/topic-regex'
 import { AppError } from '#contract/errors'
-import { plural } from '#contract/logic/text/format-number'
 import { runOnBrokers, type TestCluster } from './test-cluster.ts'
 
 export const MAX_NAMED_ITEMS = 10

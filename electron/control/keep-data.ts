@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { LocalCluster } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import { formatShellCommand } from '#logic/shell/shell-command'
 
 /** The nodes stop meanwhile, so that the files fit together. Returns the command that opens the copy. */
 export async function keepData(cluster: LocalCluster, folder: string): Promise<string> {

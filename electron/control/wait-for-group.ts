@@ -2,9 +2,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import { partitionKey } from '#broker/base/partition-key'
 import type { ClusterMetadata, GroupDescription } from '#broker/client/index'
+import { plural } from '#broker/data/text/format-number'
 import type { WaitOptions } from '#broker/launch/test-control'
 import { AppError } from '#contract/errors'
-import { plural } from '#contract/logic/text/format-number'
 import {
   describeGroup,
   describeState,

@@ -2,8 +2,8 @@
 
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { isLink, MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
-import type { OpenRequest } from '#contract/system'
+import type { OpenRequest } from '#contract/services/system'
+import { isLink, MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { integerFlag, switchFlag, textFlag } from '../cli/flags.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
 import { parseDataDirectoryOption, UsageError } from './options.ts'

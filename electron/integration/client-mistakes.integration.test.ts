@@ -10,7 +10,7 @@ import { type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import { formatAcceptedFindings } from '#contract/logic/health/accepted-findings'
+import { formatAcceptedFindings } from '#logic/health/accepted-findings'
 import { readCheck } from '../cli/lab/check-findings.ts'
 import { formatPermissions } from '../services/config-files/format-permissions.ts'
 

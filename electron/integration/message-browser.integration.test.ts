@@ -13,8 +13,8 @@ import {
   type ScanEvent,
   type ScanInput,
   VALUE_CHUNK_BYTES,
-} from '#contract/messages'
-import { createSearchFilter } from '#contract/record-filter'
+} from '#contract/services/messages'
+import { createSearchFilter } from '#contract/types/record-filter'
 import type { ConnectionId } from '#contract/values'
 import type { Connections } from '../services/connections/connections-service.ts'
 import { createMessagesService } from '../services/messages/messages-service.ts'

@@ -5,18 +5,14 @@ import { isDeepStrictEqual } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type ProducerRecord, type RunningCluster, readRecord, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { toResetInput } from '#contract/logic/changes/single-change'
-import {
-  buildLatestValuesSql,
-  buildStatisticsSql,
-  TopicStatistics,
-} from '#contract/logic/sql/topic-statistics'
 import {
   DEAD_LETTER_PAGE_RECORDS,
   type DeadLetterHeaders,
   isMarked,
   MAX_SEND_BACK_RECORDS,
-} from '#contract/recovery'
+} from '#contract/services/recovery'
+import { toResetInput } from '#logic/changes/single-change'
+import { buildLatestValuesSql, buildStatisticsSql, TopicStatistics } from '#logic/sql/topic-statistics'
 import { addTopic } from '../testing/changes-fixture.ts'
 import { committedOffsets } from '../testing/offsets-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../testing/sql-fixture.ts'

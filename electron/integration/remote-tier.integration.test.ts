@@ -7,7 +7,7 @@ import { KafkaClient, systemRuntime } from '#broker'
 import { skipUnless } from '#broker/testing/requirements'
 import { SERVERS, startMinio } from '#broker/testing/storage-servers'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import type { RemoteTier } from '#contract/remote-tier'
+import type { RemoteTier } from '#contract/types/remote-tier'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import type { App } from '../wiring/create-app.ts'
 

@@ -22,15 +22,15 @@ import { toAllowAcl } from '#broker/testing/access-table'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import type { TestStep } from '#contract/connection-checks'
 import {
   ConnectionInput,
   type ConnectionSecrets,
   type ConnectionSecurity,
   NO_CONNECTION_SECURITY,
-} from '#contract/connections'
-import type { ScanInput } from '#contract/messages'
-import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
+} from '#contract/services/connections'
+import type { ScanInput } from '#contract/services/messages'
+import type { TestStep } from '#contract/types/connection-checks'
+import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { ConnectionId } from '#contract/values'
 import { buildRegistryEndpoint } from '../services/connections/client-access.ts'
 import { findProtocolMismatch } from '../services/connections/detect-protocol.ts'

@@ -9,12 +9,12 @@ import { MASK } from '#broker/data/text/mask'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import type { ConnectionInput } from '#contract/connections'
-import { toScanOrder } from '#contract/logic/records/scan-order'
-import { continueScan } from '#contract/logic/records/scan-topics'
-import type { RecordPreview, ScanEvent, TopicsScan } from '#contract/messages'
-import { createSearchFilter } from '#contract/record-filter'
+import type { ConnectionInput } from '#contract/services/connections'
+import type { RecordPreview, ScanEvent, TopicsScan } from '#contract/services/messages'
+import { createSearchFilter } from '#contract/types/record-filter'
 import type { ConnectionId } from '#contract/values'
+import { toScanOrder } from '#logic/records/scan-order'
+import { continueScan } from '#logic/records/scan-topics'
 import {
   CALL_CONTEXT,
   type CopyFixture,

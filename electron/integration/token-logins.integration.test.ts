@@ -17,9 +17,13 @@ import { runProgram } from '#broker/system/http/user-program'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { ConnectionInput, type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/connections'
-import { readSettings } from '#contract/logic/client-config/read-settings'
+import {
+  ConnectionInput,
+  type ConnectionSecurity,
+  NO_CONNECTION_SECURITY,
+} from '#contract/services/connections'
 import { ConnectionId } from '#contract/values'
+import { readSettings } from '#logic/client-config/read-settings'
 import { buildClientAccess } from '../services/connections/client-access.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { createConnections } from '../testing/connections-fixture.ts'

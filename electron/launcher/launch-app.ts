@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import { START_FAILED_EXIT_CODE, USAGE_EXIT_CODE } from '../flags/options.ts'
 import { APP_ROOT } from '../platform/app-root.ts'
 import { findElectron } from './electron-runtime.ts'

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { OWN_NODE } from '#broker/system/threads/launch'
 import { AppError } from '#contract/errors'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import { APP_ROOT } from './app-root.ts'
 import { readVersion } from './version.ts'
 

@@ -10,7 +10,7 @@ import { DataDirectoryError } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { REMOTE_STORAGE_FOLDER } from '#broker/base/object-store'
 import { fieldsOf } from '#broker/base/objects'
-import type { RemoteTier } from '#contract/remote-tier'
+import type { RemoteTier } from '#contract/types/remote-tier'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'
 import { STORE_CONFIGS, toRemoteTierConfigs } from '../services/local-cluster/remote-tier-configs.ts'
 
@@ -33,7 +33,7 @@ export async function withSavedRemoteTier(clusterDirectory: string, configs: Con
     checkDefaultStore(path.resolve(clusterDirectory, REMOTE_STORAGE_FOLDER), configs)
     return configs
   }
-  const { describePlace } = await import('#contract/remote-tier')
+  const { describePlace } = await import('#contract/types/remote-tier')
   const refuse = (problem: string) =>
     new DataDirectoryError(
       'INCOMPATIBLE',
@@ -95,7 +95,7 @@ async function readTier(file: string): Promise<RemoteTier | null> {
     const data = fieldOf(content, 'data') ?? content
     const tier = fieldOf(data, 'localRemoteTier') ?? fieldOf(fieldOf(data, 'settings'), 'remoteTier')
     if (fieldOf(tier, 'type') === 'default') return null
-    return (await import('#contract/remote-tier')).RemoteTier.parse(tier)
+    return (await import('#contract/types/remote-tier')).RemoteTier.parse(tier)
   } catch (cause) {
     throw new DataDirectoryError(
       'INCOMPATIBLE',

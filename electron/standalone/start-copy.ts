@@ -2,7 +2,7 @@
 import type { LocalCluster } from '#broker'
 import { loadCopy, restoreCopy } from '#broker/launch/load-copy'
 import { openCopyFile } from '#broker/server/loupe-file/copy-file'
-import { describeCopy } from '#contract/logic/copies/describe-copy'
+import { describeCopy } from '#logic/copies/describe-copy'
 import { summarizeCopy } from '../services/shared/cluster/summarize-copy.ts'
 
 export type StartCopy = Awaited<ReturnType<typeof openStartCopy>>

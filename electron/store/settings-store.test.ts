@@ -3,8 +3,12 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { ADDED_FIELD_RULES, DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
-import type { MaskingRules } from '#contract/settings'
+import type { MaskingRules } from '#contract/services/settings'
+import {
+  ADDED_FIELD_RULES,
+  DEFAULT_MASKING_RULES,
+  EARLIER_MASKING_RULES,
+} from '#contract/types/default-masking'
 import { SettingsStore } from './settings-store.ts'
 
 function openEarlierFile(maskingRules: MaskingRules) {

@@ -4,8 +4,12 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Logger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { Listeners } from '#broker/model/listeners'
-import { ADDED_FIELD_RULES, DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
-import { DEFAULT_SETTINGS, Settings } from '#contract/settings'
+import { DEFAULT_SETTINGS, Settings } from '#contract/services/settings'
+import {
+  ADDED_FIELD_RULES,
+  DEFAULT_MASKING_RULES,
+  EARLIER_MASKING_RULES,
+} from '#contract/types/default-masking'
 import { JsonStore } from './json-store.ts'
 
 export class SettingsStore {

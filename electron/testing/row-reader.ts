@@ -1,7 +1,7 @@
 /** Reads a file as an import does, without a cluster. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { FileSource } from '#contract/copy'
+import type { FileSource } from '#contract/services/copy'
 import { openFileReader } from '../services/copy/files/file-source.ts'
 
 /** Returns a function that writes a file into `folder`, and returns its rows, notes and layout. */

@@ -4,8 +4,8 @@
  */
 import { app } from 'electron'
 import { fieldsOf } from '#broker/base/objects'
-import { MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
-import type { OpenRequest } from '#contract/system'
+import type { OpenRequest } from '#contract/services/system'
+import { MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { toOpenRequest } from '../flags/app-flags.ts'
 import type { OpenRequests } from '../platform/platform.ts'
 

@@ -2,8 +2,8 @@
 import { once } from 'node:events'
 import { formatNames } from '#broker/data/text/format-names'
 import type { AppServices } from '#contract'
-import { DEMO_CONNECTORS, DEMO_TABLE, isDemoClient } from '#contract/logic/demo-shop'
 import type { ConnectionId } from '#contract/values'
+import { DEMO_CONNECTORS, DEMO_TABLE, isDemoClient } from '#logic/demo-shop'
 import type { Core } from './open-core.ts'
 
 /** The user waits for the window to close. */

@@ -1,6 +1,6 @@
-/** Slows the polls that read a whole remote cluster down to its rounds (`contract/logic/connections/refresh-pace.ts`). */
+/** Slows the polls that read a whole remote cluster down to its rounds (`electron/logic/connections/refresh-pace.ts`). */
 import type { QueryKey } from '@tanstack/react-query'
-import { nextRoundAtMs } from '#contract/logic/connections/refresh-pace'
+import { nextRoundAtMs } from '#logic/connections/refresh-pace'
 import { nowMs } from '../lib/now.ts'
 
 /** The methods whose cost grows with the cluster. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { parseTime } from '#contract/logic/time/parse-time'
+import { parseTime } from '#logic/filter/parse-time'
 import {
   columnZoneLabel,
   dayBounds,

@@ -1,5 +1,5 @@
-import { formatInteger } from '#contract/logic/text/format-number'
-import { type Reading, readWholeNumber } from '#contract/logic/text/read-amount'
+import { formatInteger } from '#broker/data/text/format-number'
+import { type Reading, readWholeNumber } from '#broker/data/text/read-amount'
 import { type FieldProps, TextField } from './text-field.tsx'
 import { type EntryOptions, useEntry } from './use-entry.ts'
 

@@ -1,6 +1,6 @@
 /** The applications of the demo shop. Each has its own client, so that the brokers see them apart. */
 import { KafkaClient, type KafkaClientOptions, type Producer, systemRuntime } from '#broker'
-import { DEMO_CLIENT_IDS } from '#contract/logic/demo-shop'
+import { DEMO_CLIENT_IDS } from '#logic/demo-shop'
 
 /** Creates and deletes things. The prefix makes it a part of Loupe on the page Clients. */
 export const ADMIN_CLIENT_ID = 'loupe-demo'

@@ -7,7 +7,7 @@ import { MIB, MINUTE_MS } from '#broker/base/units'
 import { throwFirstError } from '#broker/client/failures'
 import { RegistryClient } from '#broker/client/registry/registry-client'
 import type { HttpEndpoint } from '#broker/system/http/http-client'
-import { DEMO_RETENTION_MINUTES } from '#contract/logic/demo-shop'
+import { DEMO_RETENTION_MINUTES } from '#logic/demo-shop'
 import { readDemoFile, updateDemoFile } from './demo-store.ts'
 
 /** Retention deletes whole segments, and runs every 5 minutes, so a topic stops growing after half an hour. */

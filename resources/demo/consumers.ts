@@ -1,7 +1,7 @@
 /** The consumer groups of the demo: one keeps up, one falls behind and catches up, and one commits each record. */
 import { type Consumer, type KafkaClient, KafkaError, systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
-import { DEMO_GROUPS } from '#contract/logic/demo-shop'
+import { DEMO_GROUPS } from '#logic/demo-shop'
 import type { Applications } from './applications.ts'
 
 /** Minimum time between two offset commits. */

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import type { HttpEndpoint } from '#broker/system/http/http-client'
 import { ServiceClient } from '#broker/system/http/service-client'
-import { DEMO_RETENTION_MINUTES, DEMO_TABLE } from '#contract/logic/demo-shop'
+import { DEMO_RETENTION_MINUTES, DEMO_TABLE } from '#logic/demo-shop'
 import { claimOutputTopic, readClaims, type ServiceContext } from './claim-topics.ts'
 import { readDemoFile } from './demo-store.ts'
 

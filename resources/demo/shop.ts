@@ -3,8 +3,8 @@
  * same records.
  */
 import type { Random } from '#broker/base/random'
-import type { DemoPreview } from '#contract/local-cluster'
-import { LARGE_ORDER_CENTS } from '#contract/logic/demo-shop'
+import type { DemoPreview } from '#contract/services/local-cluster'
+import { LARGE_ORDER_CENTS } from '#logic/demo-shop'
 import type { ShopSchemaName } from './shop-schemas.ts'
 
 /** A record before it is produced. */

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Random } from '#broker/base/random'
 import { MINUTE_MS } from '#broker/base/units'
-import { DEMO_RETENTION_MINUTES } from '#contract/logic/demo-shop'
+import { DEMO_RETENTION_MINUTES } from '#logic/demo-shop'
 import { PRODUCTS } from './shop.ts'
 
 export const DELIVERIES_TOPIC = 'warehouse.deliveries'

@@ -2,7 +2,7 @@
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import type { Application } from '#broker/model/applications/application'
-import { isDemoClient } from '#contract/logic/demo-shop'
+import { isDemoClient } from '#logic/demo-shop'
 import { liftLimits } from './claim-topics.ts'
 import { readDemoFile, updateDemoFile } from './demo-store.ts'
 

@@ -1,5 +1,5 @@
 /** Tells each system that Loupe opens `loupe://` links and `.loupe` files. Windows gets its links from `links.nsh`. */
-import { LINK_SCHEME } from '../../contract/logic/app-links.ts'
+import { LINK_SCHEME } from '#logic/app-links'
 import { APP_ID } from '../../electron/platform/app-id.ts'
 
 export const LINK_PROTOCOL = { name: 'Loupe link', schemes: [LINK_SCHEME] }

@@ -71,7 +71,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       'electron/control/',
       'electron/standalone/',
       'scripts/archives.ts',
-      'contract/logic/shell/test-snippets.ts',
+      'electron/logic/shell/test-snippets.ts',
     ],
   },
   electron: {
@@ -290,7 +290,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       'electron/services/history/verdict/simulation.test.ts',
     ],
     guards: [
-      'contract/logic/health/',
+      'electron/logic/health/',
       ...services('flow', 'health', 'history', 'metrics', 'offsets'),
       ...features('data-flow'),
     ],
@@ -304,7 +304,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     fullFiles: wire('answers'),
     guards: [
       'broker/data/paths/',
-      'contract/logic/filter/',
+      'electron/logic/filter/',
       'electron/cli/mcp/record-tools.ts',
       ...services('sql'),
     ],

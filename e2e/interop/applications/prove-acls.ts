@@ -3,7 +3,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { parse, stringify } from 'yaml'
-import { toObserved } from '#contract/clients'
+import { toObserved } from '#contract/services/clients'
 import { MINUTE_MS } from '../../../broker/base/units.ts'
 import { startCluster } from '../../../electron/library.ts'
 import { formatPermissions } from '../../../electron/services/config-files/format-permissions.ts'

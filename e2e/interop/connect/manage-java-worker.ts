@@ -2,9 +2,9 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import type { ClusterChange } from '#contract/changes'
-import type { Connector } from '#contract/connect'
 import { isZero } from '#contract/figure'
+import type { ClusterChange } from '#contract/services/changes'
+import type { Connector } from '#contract/services/connect'
 import { ConnectionId } from '#contract/values'
 import { PLAINTEXT_SETTINGS } from '../../../electron/testing/connections-fixture.ts'
 import { CALL_CONTEXT, type CopyFixture, openCopyFixture } from '../../../electron/testing/copy-fixture.ts'

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import kafkajs, { type Kafka } from 'kafkajs'
 import type { SurvivalFault } from '#broker/model/applications/fault'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import type { startCluster } from '../../../electron/library.ts'
 import { createCommandFixture } from '../../../electron/testing/command-fixture.ts'
 import type { Choices } from './application.ts'

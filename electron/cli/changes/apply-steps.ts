@@ -1,7 +1,7 @@
 /** Applies a plan of any length, in batches. */
-import { type ChangeResult, getConfirmationText } from '#contract/changes'
-import type { ConfigPlan } from '#contract/config-files'
-import { splitIntoBatches, toReviewedChange } from '#contract/logic/changes/change-batches'
+import { type ChangeResult, getConfirmationText } from '#contract/services/changes'
+import type { ConfigPlan } from '#contract/services/config-files'
+import { splitIntoBatches, toReviewedChange } from '#logic/changes/change-batches'
 import type { ClusterCall } from '../call.ts'
 
 export type Step = ConfigPlan['steps'][number]

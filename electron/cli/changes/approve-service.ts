@@ -1,6 +1,6 @@
 /** Applies the write protection of saved connections to the commands that run a service. The user confirms its start. */
 import { silentLogger } from '#broker/base/logger'
-import { findStrictestProfile } from '#contract/logic/connections/strictest-profile'
+import { findStrictestProfile } from '#logic/connections/strictest-profile'
 import { parseDataDirectoryOption } from '../../flags/options.ts'
 import { defaultDataDirectory } from '../../platform/data-directory.ts'
 import type { Call } from '../call.ts'

@@ -2,10 +2,10 @@
 
 import { countOf } from '#broker/base/count-of'
 import { advice, type Caveat } from '#contract/caveat'
-import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { toReviewedChange } from '#contract/logic/changes/change-batches'
-import { summarizeProblems } from '#contract/logic/changes/change-results'
+import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/services/changes'
+import { toReviewedChange } from '#logic/changes/change-batches'
+import { summarizeProblems } from '#logic/changes/change-results'
 import type { ChangeCall } from '../call.ts'
 import { formatTable, MAX_PLAN_CELL_LINES, type OutputCall, printRows, type Row } from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'

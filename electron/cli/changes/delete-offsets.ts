@@ -1,7 +1,7 @@
 /** `loupe groups delete --topic` */
 import { AppError } from '#contract/errors'
-import type { GroupDetail } from '#contract/groups'
-import { findDeletionProblem } from '#contract/logic/health/left-over-offsets'
+import type { GroupDetail } from '#contract/services/groups'
+import { findDeletionProblem } from '#logic/health/left-over-offsets'
 import type { ChangeCall } from '../call.ts'
 import { printRows, reportFailures } from '../terminal/output.ts'
 import { confirmPlan } from './confirm-plan.ts'

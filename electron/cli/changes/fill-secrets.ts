@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import { describeError } from '#broker/base/logger'
-import { type ConfigPlan, fillPlaceholders } from '#contract/config-files'
 import { AppError } from '#contract/errors'
+import { type ConfigPlan, fillPlaceholders } from '#contract/services/config-files'
 
 const GENERATED_PASSWORD_BYTES = 24
 

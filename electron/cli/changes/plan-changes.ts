@@ -1,13 +1,13 @@
 /** Turns requests of commands and of assistants into changes. */
 
-import { listResetPermissions, type Permission } from '#contract/access'
+import { findNearestName } from '#broker/data/text/nearest-name'
 import { selectCaveats } from '#contract/caveat'
-import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
-import { warnOfRepartitions } from '#contract/logic/changes/repartition-warning'
-import { findNearestName } from '#contract/logic/text/nearest-name'
-import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
+import { listResetPermissions, type Permission } from '#contract/services/access'
+import type { ClusterChange } from '#contract/services/changes'
+import type { PlannedOffset, ResetStrategy } from '#contract/services/offsets'
+import { warnOfRepartitions } from '#logic/changes/repartition-warning'
 import type { ClusterContext } from '../read-cluster.ts'
 
 /** A config with the value null is reset to its default. @throws AppError if nothing would change. */

@@ -5,7 +5,7 @@ import {
   formatAccessRequest,
   formatPattern,
   REQUEST_FORMATS,
-} from '#contract/logic/access/access-text'
+} from '#logic/access/access-text'
 import { UsageError } from '../../flags/options.ts'
 import { readCommand } from '../command.ts'
 import { choiceFlag, listFlag } from '../flags.ts'

@@ -1,6 +1,6 @@
 /** `loupe acls` */
-import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/acls'
-import type { ClusterChange } from '#contract/changes'
+import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/services/acls'
+import type { ClusterChange } from '#contract/services/changes'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall } from '../call.ts'
 import { applyChanges, previewChanges } from '../changes/confirm-plan.ts'

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { z } from 'zod'
 import { countOf } from '#broker/base/count-of'
 import { MIB } from '#broker/base/units'
+import { AppError } from '#contract/errors'
 import {
   BalanceRequest,
   type BalanceRun,
@@ -11,8 +12,7 @@ import {
   FORCE_CANCEL_EFFECT,
   MAX_WAVE_REPLICAS,
   type Pace,
-} from '#contract/balancer'
-import { AppError } from '#contract/errors'
+} from '#contract/services/balancer'
 import {
   bytesToCopy,
   DEFAULT_PACE,
@@ -21,7 +21,7 @@ import {
   readReassignmentFile,
   toReassignChange,
   writeReassignmentFile,
-} from '#contract/logic/changes/reassignment'
+} from '#logic/changes/reassignment'
 import { parseIntegerOption, UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'

@@ -1,10 +1,10 @@
 /** `loupe compare`, `loupe promote` and `loupe local-copy` */
 
 import { advice, listMessages } from '#contract/caveat'
-import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
-import { BootstrapServers, type ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { describeMaskingRules } from '#contract/logic/copies/describe-masking-rules'
+import { MAX_LOCAL_COPY_RECORDS } from '#contract/services/config-files'
+import { BootstrapServers, type ConnectionProfile } from '#contract/services/connections'
+import { describeMaskingRules } from '#logic/copies/describe-masking-rules'
 import { UsageError } from '../../flags/options.ts'
 import type { BackendCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'

@@ -2,19 +2,19 @@
 
 import path from 'node:path'
 import { countOf } from '#broker/base/count-of'
-import { MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { advice } from '#contract/caveat'
-import { getConfirmationText } from '#contract/changes'
+import { AppError } from '#contract/errors'
+import { MAX_ACTIVITY_ENTRIES } from '#contract/services/activity'
+import { getConfirmationText } from '#contract/services/changes'
 import {
   type ConfigPlan,
   ObjectKind,
   type ObjectScope,
   PasswordChoice,
   parseScope,
-} from '#contract/config-files'
-import { OldOffsetsChoice } from '#contract/connect'
-import { AppError } from '#contract/errors'
-import { summarizeProblems } from '#contract/logic/changes/change-results'
+} from '#contract/services/config-files'
+import { OldOffsetsChoice } from '#contract/services/connect'
+import { summarizeProblems } from '#logic/changes/change-results'
 import { UsageError } from '../../flags/options.ts'
 import { listConfigFiles } from '../../services/config-files/disk-files.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'

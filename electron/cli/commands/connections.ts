@@ -1,8 +1,8 @@
 /** `loupe connections` */
 
-import type { SuppliedSetting } from '#contract/connection-checks'
-import { Environment } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import { Environment } from '#contract/services/connections'
+import type { SuppliedSetting } from '#contract/types/connection-checks'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'

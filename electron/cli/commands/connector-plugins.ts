@@ -1,8 +1,8 @@
 /** `loupe connectors add-plugin` and `remove-plugin`. They work with and without a running cluster. */
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
+import { formatBytes } from '#broker/data/text/format-bytes'
 import { AppError } from '#contract/errors'
-import { formatBytes } from '#contract/logic/text/format-bytes'
 import { javaFolderOf } from '../../flags/connect-flags.ts'
 import { parseDataDirectoryOption } from '../../flags/options.ts'
 import { defaultDataDirectory } from '../../platform/data-directory.ts'

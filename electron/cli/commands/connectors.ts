@@ -1,13 +1,14 @@
 /** `loupe connectors` */
-import type { ClusterChange } from '#contract/changes'
+
+import { AppError } from '#contract/errors'
+import type { ClusterChange } from '#contract/services/changes'
 import {
   type ConnectorConfig,
   type ConnectorOffset,
   OldOffsetsChoice,
   UNCHANGED_CONFIG,
-} from '#contract/connect'
-import { AppError } from '#contract/errors'
-import { maskSecrets } from '#contract/logic/connect/connector-secrets'
+} from '#contract/services/connect'
+import { maskSecrets } from '#logic/connect/connector-secrets'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'

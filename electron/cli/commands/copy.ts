@@ -1,7 +1,9 @@
 /** `loupe copy`, `loupe import` and `loupe export-records` */
 
 import path from 'node:path'
-import type { ConnectionProfile } from '#contract/connections'
+import { ENCODINGS } from '#broker/data/text/text-encoding'
+import { AppError } from '#contract/errors'
+import type { ConnectionProfile } from '#contract/services/connections'
 import {
   ColumnType,
   type CopyRule,
@@ -11,15 +13,13 @@ import {
   ImportFormat,
   MAX_SKIPPED_RECORDS,
   type TopicTarget,
-} from '#contract/copy'
-import { AppError } from '#contract/errors'
-import { describeLayout } from '#contract/logic/copies/file-layout'
-import { parseRuleTarget } from '#contract/logic/copies/rule-target'
-import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
-import { ENCODINGS } from '#contract/logic/text/text-encoding'
-import { ExportFormat } from '#contract/messages'
-import { FormatName } from '#contract/payload-formats'
+} from '#contract/services/copy'
+import { ExportFormat } from '#contract/services/messages'
+import { FormatName } from '#contract/types/payload-formats'
 import { TopicName } from '#contract/values'
+import { describeLayout } from '#logic/copies/file-layout'
+import { parseRuleTarget } from '#logic/copies/rule-target'
+import { describeUnknownFields } from '#logic/records/unknown-fields'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'

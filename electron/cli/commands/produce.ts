@@ -3,16 +3,21 @@
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import { countOf } from '#broker/base/count-of'
+import { asSentence } from '#broker/data/text/sentence'
 import { AppError, refusal } from '#contract/errors'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
-import { parseRecordTimestamp } from '#contract/logic/time/parse-time'
-import { FormatName } from '#contract/payload-formats'
-import { type BatchInput, Compression, type PayloadInput, type ProduceInput } from '#contract/producing'
+import {
+  type BatchInput,
+  Compression,
+  type PayloadInput,
+  type ProduceInput,
+} from '#contract/services/producing'
+import { FormatName } from '#contract/types/payload-formats'
+import { withPartitioner } from '#contract/types/write-plan'
 import { type Int64, MAX_DATE_MS } from '#contract/values'
-import { withPartitioner } from '#contract/write-plan'
+import { parseRecordTimestamp } from '#logic/filter/parse-time'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import { UsageError } from '../../flags/options.ts'
 import { sendBytes } from '../../host/contract-bytes.ts'
-import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import type { ChangeCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand } from '../command.ts'

@@ -1,6 +1,7 @@
 /** `loupe quotas` */
-import { parseQuota } from '#contract/logic/access/parse-quota'
-import { formatQuotaEntity, QuotaEntityType, QuotaName } from '#contract/quotas'
+
+import { formatQuotaEntity, QuotaEntityType, QuotaName } from '#contract/services/quotas'
+import { parseQuota } from '#logic/access/parse-quota'
 import { UsageError } from '../../flags/options.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'

@@ -1,8 +1,9 @@
 /** `loupe roles` */
-import { Acl, toPrincipal } from '#contract/acls'
-import { ClusterChange } from '#contract/changes'
+
+import { findNearestName } from '#broker/data/text/nearest-name'
 import { AppError } from '#contract/errors'
-import { findNearestName } from '#contract/logic/text/nearest-name'
+import { Acl, toPrincipal } from '#contract/services/acls'
+import { ClusterChange } from '#contract/services/changes'
 import {
   expandRole,
   formatBindings,
@@ -10,7 +11,7 @@ import {
   formatRole,
   type Role,
   type RoleDefinition,
-} from '#contract/roles'
+} from '#contract/services/roles'
 import { UsageError } from '../../flags/options.ts'
 import { ROLES_DENIED } from '../../services/shared/rights/role-topic.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'

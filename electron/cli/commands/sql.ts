@@ -1,9 +1,9 @@
 /** `loupe sql` and `npm run sql` */
 
 import { MIB } from '#broker/base/units'
-import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#contract/logic/sql/sql-text'
-import { FormatName } from '#contract/payload-formats'
-import type { SqlColumn, SqlRow } from '#contract/sql'
+import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import { FormatName } from '#contract/types/payload-formats'
+import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#logic/sql/sql-text'
 import type { Call } from '../call.ts'
 import { readCommand } from '../command.ts'
 import { createWaitReporter } from '../connection/wait-for-registry.ts'

@@ -1,11 +1,7 @@
 /** `loupe topics delete-records` and `loupe topics statistics` */
 
 import { AppError } from '#contract/errors'
-import {
-  buildStatisticsSql,
-  RECORD_COLUMN_PATTERN,
-  TopicStatistics,
-} from '#contract/logic/sql/topic-statistics'
+import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#logic/sql/topic-statistics'
 import { parseIntegerOption } from '../../flags/options.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand, readCommand } from '../command.ts'

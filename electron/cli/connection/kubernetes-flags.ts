@@ -1,9 +1,9 @@
 /** Reads `--kube-context` and `--strimzi`. */
 import path from 'node:path'
-import type { ConnectionSecurity } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { KubernetesScope, KubernetesSettings } from '#contract/kubernetes'
-import { toListenerSettings } from '#contract/logic/connections/listener-settings'
+import type { ConnectionSecurity } from '#contract/services/connections'
+import { KubernetesScope, KubernetesSettings } from '#contract/types/kubernetes'
+import { toListenerSettings } from '#logic/connections/listener-settings'
 import { UsageError } from '../../flags/options.ts'
 import { discoverClusters, listContexts } from '../../services/connections/kubernetes/discover-clusters.ts'
 import type { FlagValues, KUBERNETES_FLAGS, LOGIN_FLAGS } from '../flags.ts'

@@ -3,7 +3,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { z } from 'zod'
-import type { SuppliedSetting } from '#contract/connection-checks'
+import { findNearestName } from '#broker/data/text/nearest-name'
+import { AppError } from '#contract/errors'
 import {
   type AttachInput,
   BootstrapServers,
@@ -11,15 +12,14 @@ import {
   GuardMode,
   NO_CONNECTION_SECURITY,
   SecurityProtocol,
-} from '#contract/connections'
-import { AppError } from '#contract/errors'
-import { describeSuppliedSettings } from '#contract/logic/client-config/supplied-settings'
-import { listServers } from '#contract/logic/connections/list-servers'
-import { listLocalActions } from '#contract/logic/connections/local-actions'
-import { GOOGLE_LOGIN, toAzureLogin } from '#contract/logic/connections/token-presets'
-import { findNearestName } from '#contract/logic/text/nearest-name'
-import { RegistryUrlInput } from '#contract/registry-url'
+} from '#contract/services/connections'
+import type { SuppliedSetting } from '#contract/types/connection-checks'
+import { RegistryUrlInput } from '#contract/types/registry-url'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { describeSuppliedSettings } from '#logic/client-config/supplied-settings'
+import { listServers } from '#logic/connections/list-servers'
+import { listLocalActions } from '#logic/connections/local-actions'
+import { GOOGLE_LOGIN, toAzureLogin } from '#logic/connections/token-presets'
 import { UsageError } from '../../flags/options.ts'
 import { type LocalAddress, readRunCluster } from '../../platform/local-address.ts'
 import { addStrimziCredentials } from '../../services/connections/kubernetes/add-strimzi-credentials.ts'
@@ -256,10 +256,8 @@ function toCommandLogin(command: string, bootstrapServers: string): Partial<Addr
 }
 
 async function readCommandConfig(file: string, { terminal, flags }: Call<typeof ADDRESS_FLAGS>) {
-  const { readSettings } = await import('#contract/logic/client-config/read-settings')
-  const { createEmptySettings, NOT_NEEDED_REASON } = await import(
-    '#contract/logic/client-config/setting-readers'
-  )
+  const { readSettings } = await import('#logic/client-config/read-settings')
+  const { createEmptySettings, NOT_NEEDED_REASON } = await import('#logic/client-config/setting-readers')
   const settings = readSettings(await readUserFile(file, terminal))
   if (settings === null) return { ...createEmptySettings(), supplied: [] }
   if ('problem' in settings) throw new AppError('invalid-input', `${file}: ${settings.problem}`)

@@ -5,9 +5,10 @@ import os from 'node:os'
 import path from 'node:path'
 import { findPortRange } from '#broker'
 import { countOf } from '#broker/base/count-of'
+import { formatBytes } from '#broker/data/text/format-bytes'
 import { advice } from '#contract/caveat'
-import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import type { ConnectionProfile } from '#contract/services/connections'
 import {
   type CopySummary,
   DEFAULT_RANGE,
@@ -15,11 +16,10 @@ import {
   MAX_RANGE_COUNT,
   type MaskingChoices,
   type MaskingReport,
-} from '#contract/exact-copy'
-import type { LocalClusterStatus } from '#contract/local-cluster'
-import { describeCopy, describeMasking, splitField } from '#contract/logic/copies/describe-copy'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
-import { formatBytes } from '#contract/logic/text/format-bytes'
+} from '#contract/services/exact-copy'
+import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import { describeCopy, describeMasking, splitField } from '#logic/copies/describe-copy'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import { UsageError } from '../../flags/options.ts'
 import { LONG_RUNNING_NODE_FLAGS, runProgram } from '../../launcher/run-program.mjs'
 import type { BackendCall } from '../call.ts'

@@ -1,8 +1,8 @@
 /** Shows the progress of a copy until it ends. Ctrl-C pauses it, so that the command can say exactly how far it got. */
 
 import { countOf } from '#broker/base/count-of'
-import type { Copy, SkippedRecord } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import type { Copy, SkippedRecord } from '#contract/services/copy'
 import type { ClusterCall } from '../call.ts'
 import { formatChoices } from '../terminal/format-choices.ts'
 import { printRows } from '../terminal/output.ts'

@@ -1,6 +1,6 @@
 /** Runs an audit to its end, for the command, assistants and the test kits. */
 import type { AuditOptions, AuditReport } from '#broker/model/applications/audit'
-import type { SqlProgress } from '#contract/sql'
+import type { SqlProgress } from '#contract/services/sql'
 import { createAuditor } from '../../services/shared/create-auditor.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 

@@ -2,9 +2,9 @@
 
 import { z } from 'zod'
 import { approximate } from '#contract/caveat'
-import type { ClusterChange } from '#contract/changes'
-import { type ConnectorConfig, ConnectorName, OldOffsetsChoice } from '#contract/connect'
 import { AppError } from '#contract/errors'
+import type { ClusterChange } from '#contract/services/changes'
+import { type ConnectorConfig, ConnectorName, OldOffsetsChoice } from '#contract/services/connect'
 import { explainConnector, listConnectors } from '../read-connectors.ts'
 import { dryRun, STAGING_TEXT, submitChanges } from './change-tools.ts'
 import { clusterTool, type Target, type Tool } from './tool.ts'

@@ -1,9 +1,9 @@
 /** The tools that describe clusters, topics, groups, schemas and ACLs. */
 
 import { z } from 'zod'
-import { AccessCheckRequest } from '#contract/acls'
 import { numberOf } from '#contract/figure'
-import { SchemaReference, SchemaType } from '#contract/schemas'
+import { AccessCheckRequest } from '#contract/services/acls'
+import { SchemaReference, SchemaType } from '#contract/services/schemas'
 import {
   checkAccess,
   checkHealth,

@@ -2,9 +2,9 @@
 
 import { countOf } from '#broker/base/count-of'
 import { type Caveat, incomplete } from '#contract/caveat'
-import { spanAll } from '#contract/logic/records/offset-set'
-import { toScanOrder } from '#contract/logic/records/scan-order'
-import type { ReadEvent, ScanInput, ScanRange, WholeRecord } from '#contract/messages'
+import type { ReadEvent, ScanInput, ScanRange, WholeRecord } from '#contract/services/messages'
+import { spanAll } from '#logic/records/offset-set'
+import { toScanOrder } from '#logic/records/scan-order'
 
 interface Page {
   readonly records: WholeRecord[]

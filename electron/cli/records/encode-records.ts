@@ -1,8 +1,8 @@
 /** Chooses how the text of commands and assistants becomes the bytes of a topic. */
 import type { AppClient } from '#contract'
-import type { PayloadFormat } from '#contract/payload-formats'
-import type { PartEncoding, PayloadInput } from '#contract/producing'
-import { PartitionerChoice } from '#contract/write-plan'
+import type { PartEncoding, PayloadInput } from '#contract/services/producing'
+import type { PayloadFormat } from '#contract/types/payload-formats'
+import { PartitionerChoice } from '#contract/types/write-plan'
 import { choiceFlag } from '../flags.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 import { chooseFormats, withTopicSuggestion } from './read-records.ts'

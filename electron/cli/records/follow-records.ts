@@ -1,8 +1,8 @@
 /** `loupe consume --follow`: the tail starts at the offsets where the scan has ended, so that no record is missed or repeated. */
 
-import { continueScan } from '#contract/logic/records/scan-topics'
-import type { ScanRange, TopicsScan, WholeRecord } from '#contract/messages'
-import type { TopicSummary } from '#contract/topics'
+import type { ScanRange, TopicsScan, WholeRecord } from '#contract/services/messages'
+import type { TopicSummary } from '#contract/services/topics'
+import { continueScan } from '#logic/records/scan-topics'
 import type { ClusterCall } from '../call.ts'
 import type { Flags } from '../flags.ts'
 import type { TopicChoice } from './choose-topics.ts'

@@ -1,6 +1,7 @@
 /** The lines of `loupe consume --format json`. Different records give different lines, which `import` reads back. */
-import { recordAsJson, type TextPayload, withJsonTopic } from '#contract/logic/records/record-text'
-import type { WholeRecord } from '#contract/messages'
+
+import type { WholeRecord } from '#contract/services/messages'
+import { recordAsJson, type TextPayload, withJsonTopic } from '#logic/records/record-text'
 import { findOriginal, listSchemaIds } from '../../services/copy/files/original.ts'
 import { inParallel } from '../../services/shared/runtime/in-parallel.ts'
 import type { ClusterContext } from '../read-cluster.ts'

@@ -1,7 +1,11 @@
 /** Prints records with the columns and in the order of a saved view. */
 import { countOf } from '#broker/base/count-of'
 import { MIB } from '#broker/base/units'
+import { formatCsvText } from '#broker/data/text/csv-text'
 import { AppError } from '#contract/errors'
+import { MAX_SCAN_RECORDS, type WholeRecord } from '#contract/services/messages'
+import type { SavedView } from '#contract/services/views'
+import { MAX_DATE_MS } from '#contract/values'
 import {
   type Cell,
   type CellRecord,
@@ -9,12 +13,8 @@ import {
   compileCellReader,
   listFields,
   pathOfColumn,
-} from '#contract/logic/records/cells'
-import { createRecordSorter } from '#contract/logic/records/sort-records'
-import { formatCsvText } from '#contract/logic/text/csv-text'
-import { MAX_SCAN_RECORDS, type WholeRecord } from '#contract/messages'
-import { MAX_DATE_MS } from '#contract/values'
-import type { SavedView } from '#contract/views'
+} from '#logic/records/cells'
+import { createRecordSorter } from '#logic/records/sort-records'
 import { createLineFormatter } from '../terminal/output.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 

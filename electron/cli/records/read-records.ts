@@ -1,16 +1,16 @@
 /** Reads records with the ranges, filters and decoders of the message browser, for commands and for assistants. */
 
+import { findNearestName } from '#broker/data/text/nearest-name'
 import type { AppClient } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { toRecordFilters } from '#contract/logic/filter/condition'
-import { parseExpression, parseFilterText } from '#contract/logic/filter/parse-expression'
-import { findNearestName } from '#contract/logic/text/nearest-name'
-import { parseEndTime, parsePastTime } from '#contract/logic/time/parse-time'
-import type { ReadEvent, ScanEnd, SeekPosition } from '#contract/messages'
-import type { PayloadFormat, PayloadFormats } from '#contract/payload-formats'
-import type { RecordFilter } from '#contract/record-filter'
+import type { ReadEvent, ScanEnd, SeekPosition } from '#contract/services/messages'
+import type { PayloadFormat, PayloadFormats } from '#contract/types/payload-formats'
+import type { RecordFilter } from '#contract/types/record-filter'
 import type { ConnectionId, Int64 } from '#contract/values'
+import { toRecordFilters } from '#logic/filter/condition'
+import { parseExpression, parseFilterText } from '#logic/filter/parse-expression'
+import { parseEndTime, parsePastTime } from '#logic/filter/parse-time'
 import { readTopicFormats } from '../../services/shared/payloads/topic-formats.ts'
 
 export type ReadProgress = Extract<ReadEvent, { type: 'progress' }>

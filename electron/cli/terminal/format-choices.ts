@@ -1,5 +1,5 @@
 import type { Choice } from '#contract/errors'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import { toPrintableText } from './terminal.ts'
 
 /** Returns a line for each choice of a refusal, with the flag that makes the choice. */

@@ -2,10 +2,10 @@
 
 import { countOf } from '#broker/base/count-of'
 import { isObject } from '#broker/base/objects'
+import { formatCsvText } from '#broker/data/text/csv-text'
 import { SENTENCE_FIELD, showQuotes } from '#broker/data/text/quoted-text'
 import { approximate, type Caveat, listMessages, mergeCaveats } from '#contract/caveat'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
-import { formatCsvText } from '#contract/logic/text/csv-text'
 import type { BackendCall, Call } from '../call.ts'
 import type { FORMAT_FLAGS } from '../flags.ts'
 

@@ -5,8 +5,8 @@ import { promisify } from 'node:util'
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
-import { decodeTextFile } from '#contract/logic/text/text-file'
 import { MAX_VALUE_BYTES } from '#contract/values'
+import { decodeTextFile } from '#logic/files/text-file'
 import type { Terminal } from './terminal.ts'
 
 /** Configs and schemas are much smaller. The limit catches a wrong file, such as a device. */

@@ -1,4 +1,4 @@
-import type { AccessRow } from '#contract/access'
+import type { AccessRow } from '#contract/services/access'
 
 export type NamedRights = Pick<AccessRow, 'name' | 'operations'>
 

@@ -1,7 +1,7 @@
-import type { AccessLimit, AccessReport, Right } from '#contract/access'
+import { plural } from '#broker/data/text/format-number'
 import { type ListSubject, selectCaveats } from '#contract/caveat'
-import { formatPattern } from '#contract/logic/access/access-text'
-import { plural } from '#contract/logic/text/format-number'
+import type { AccessLimit, AccessReport, Right } from '#contract/services/access'
+import { formatPattern } from '#logic/access/access-text'
 
 type Facts = Pick<AccessReport, 'topics' | 'groups' | 'caveats' | 'clusterOperations'> & {
   readonly areBrokerConfigsRefused: boolean

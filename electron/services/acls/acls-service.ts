@@ -2,9 +2,9 @@
 
 import { type KafkaClient, KafkaError } from '#broker'
 import type { AppServices } from '#contract'
-import { type Acl, type AclListing, aclKey, type ListedAcls } from '#contract/acls'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
+import { type Acl, type AclListing, aclKey, type ListedAcls } from '#contract/services/acls'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { fromKafkaAcl } from '../shared/rights/acl-values.ts'
 import { readAuthorizerSettings } from '../shared/rights/authorizer-settings.ts'

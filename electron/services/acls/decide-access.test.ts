@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { AccessCheckRequest, Acl } from '#contract/acls'
+import type { AccessCheckRequest, Acl } from '#contract/services/acls'
 import { decideAccess } from './decide-access.ts'
 
 const acl = (overrides: Partial<Acl>): Acl => ({

@@ -1,8 +1,8 @@
 /** Converts the entries of the activity log to rows of its table, and back. */
 
 import { z } from 'zod'
-import type { ActivityEntry } from '#contract/activity'
-import { ClusterChange } from '#contract/changes'
+import type { ActivityEntry } from '#contract/services/activity'
+import { ClusterChange } from '#contract/services/changes'
 import { ConnectionId, Identity } from '#contract/values'
 import type { SqlRow } from '../../store/database.ts'
 import { StoredDoubt } from '../shared/changes/sent-request.ts'

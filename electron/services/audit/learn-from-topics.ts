@@ -3,7 +3,7 @@
 import { delay } from '#broker/base/clock'
 import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
 import type { LearnedRule, LearnOptions } from '#broker/model/applications/audit'
-import { classifySqlType, quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { classifySqlType, quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import type { AuditedCluster } from './audited-cluster.ts'
 import { type Fields, learnRule, MIN_LEARNED_RECORDS } from './learn-rule.ts'
 import { LogReader, type Offsets, offsetOf, toOffsets } from './read-logs.ts'

@@ -6,7 +6,7 @@
 import { countOf } from '#broker/base/count-of'
 import { MASK } from '#broker/data/text/mask'
 import type { AuditRule, LearnedRule } from '#broker/model/applications/audit'
-import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteStringLiteral } from '#logic/sql/sql-text'
 
 export const MIN_LEARNED_RECORDS = 10
 /** A field with more values is not taken for the reason why inputs are skipped. */

@@ -1,6 +1,6 @@
 /** Turns the texts of an audit rule into SQL expressions over the tables `"in"` and `out`. */
 import { AppError } from '#contract/errors'
-import { quoteStringLiteral, type SqlSpan, tokenizeSql } from '#contract/logic/sql/sql-text'
+import { quoteStringLiteral, type SqlSpan, tokenizeSql } from '#logic/sql/sql-text'
 
 export interface Match {
   /** An output belongs to an input if all pairs are equal. */

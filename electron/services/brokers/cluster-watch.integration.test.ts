@@ -6,7 +6,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import type { ClusterEvent, ClusterEventDetail, ClusterMap, MapPartition } from '#contract/cluster-map'
+import type { ClusterEvent, ClusterEventDetail, ClusterMap, MapPartition } from '#contract/types/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'

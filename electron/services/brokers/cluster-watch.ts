@@ -11,8 +11,8 @@ import {
   type ClusterEventDetail,
   type ClusterMap,
   MAX_RETAINED_EVENTS,
-} from '#contract/cluster-map'
-import { nextRoundAtMs } from '#contract/logic/connections/refresh-pace'
+} from '#contract/types/cluster-map'
+import { nextRoundAtMs } from '#logic/connections/refresh-pace'
 import type { WatchedNode, WatchedNodes } from '../shared/cluster/watched-nodes.ts'
 import { type ClusterSnapshot, compareSnapshots, toClusterSnapshot } from './compare-snapshots.ts'
 import { CoordinatorTracker } from './coordinator-tracker.ts'

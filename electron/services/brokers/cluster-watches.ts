@@ -3,7 +3,7 @@
  * clusters are always recorded.
  */
 import type { Clock } from '#broker/base/clock'
-import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
+import type { ClusterEvent, ClusterMap } from '#contract/types/cluster-map'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
 import type { WatchedNode, WatchedNodes } from '../shared/cluster/watched-nodes.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { MapPartition } from '#contract/cluster-map'
+import type { MapPartition } from '#contract/types/cluster-map'
 import { type ClusterSnapshot, compareSnapshots } from './compare-snapshots.ts'
 import { OutageTracker } from './outages.ts'
 

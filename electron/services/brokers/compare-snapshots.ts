@@ -1,6 +1,6 @@
 /** Compares two snapshots of a cluster's metadata. */
 import type { KafkaClient } from '#broker'
-import type { ClusterEventDetail, MapBroker, MapPartition, MapTopic } from '#contract/cluster-map'
+import type { ClusterEventDetail, MapBroker, MapPartition, MapTopic } from '#contract/types/cluster-map'
 
 type ClusterPlacement = Awaited<ReturnType<KafkaClient['admin']['describePlacement']>>
 

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import type { ClusterEventDetail } from '#contract/cluster-map'
+import type { ClusterEventDetail } from '#contract/types/cluster-map'
 import { CoordinatorTracker } from './coordinator-tracker.ts'
 
 const TOPIC = 'orders'

@@ -4,7 +4,7 @@
  */
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
-import type { ClusterEventDetail } from '#contract/cluster-map'
+import type { ClusterEventDetail } from '#contract/types/cluster-map'
 
 /** Each group hashes to one partition of this topic. The leader of that partition is the group’s coordinator. */
 const OFFSETS_TOPIC = '__consumer_offsets'

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { type ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
+import { type ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/types/cluster-map'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { Database } from '../../store/database.ts'
 import { EventStore } from './event-store.ts'

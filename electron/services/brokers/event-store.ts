@@ -3,7 +3,7 @@
  * thrown. Later events have higher row ids.
  */
 import { describeError, type Logger } from '#broker/base/logger'
-import { ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
+import { ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/types/cluster-map'
 import type { ConnectionId } from '#contract/values'
 import type { Database } from '../../store/database.ts'
 

@@ -2,7 +2,7 @@
  * Measures how long partitions are without a leader. Overlapping failures count as one outage, which ends when all
  * partitions have a leader again.
  */
-import type { ClusterEventDetail, Unavailability } from '#contract/cluster-map'
+import type { ClusterEventDetail, Unavailability } from '#contract/types/cluster-map'
 import type { ClusterSnapshot } from './compare-snapshots.ts'
 
 type RecoveredPartition = Extract<ClusterEventDetail, { readonly kind: 'available' }>

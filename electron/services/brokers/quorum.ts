@@ -1,7 +1,7 @@
 /** Converts a DescribeQuorum response for the UI. */
 import { KafkaError, type QuorumDescription } from '#broker'
 import { AppError } from '#contract/errors'
-import type { Quorum, QuorumReplica } from '#contract/quorum'
+import type { Quorum, QuorumReplica } from '#contract/types/quorum'
 
 const ROLE_ORDER: Readonly<Record<QuorumReplica['role'], number>> = { leader: 0, voter: 1, observer: 2 }
 

@@ -1,9 +1,16 @@
 /** The change handlers that create or delete one ACL. */
 
-import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
-import type { ClusterChange } from '#contract/changes'
-import { type AclChanges, createLockoutCheck } from '#contract/logic/access/acl-lockout'
-import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
+import {
+  ACL_WILDCARD,
+  type Acl,
+  aclCommand,
+  aclKey,
+  resourceText,
+  toKafkaCliName,
+} from '#contract/services/acls'
+import type { ClusterChange } from '#contract/services/changes'
+import { type AclChanges, createLockoutCheck } from '#logic/access/acl-lockout'
+import { listAclMistakes } from '#logic/access/acl-mistakes'
 import { compareValue, sentOnce } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/changes/change-handler.ts'
 import { toOutcome } from '../shared/changes/outcome.ts'

@@ -1,7 +1,7 @@
 /** Adds partitions to a topic. */
 
 import type { KafkaError } from '#broker'
-import type { ClusterChange } from '#contract/changes'
+import type { ClusterChange } from '#contract/services/changes'
 import { compareValue, sentOnce } from '../shared/changes/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'
 import { readSameTopic } from '../shared/changes/identity.ts'

@@ -1,8 +1,8 @@
 /** Reads the values that are in effect for a topic or for brokers, before and after a set of config changes. */
 import { formatNames } from '#broker/data/text/format-names'
 import { topicConfigs } from '#broker/server/config/topic-configs'
-import type { ConfigEntry } from '#contract/brokers'
 import { AppError } from '#contract/errors'
+import type { ConfigEntry } from '#contract/services/brokers'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { toConfigEntries, toTopicOverrides } from '../shared/cluster/config-entries.ts'
 import { findBrokerValue } from '../shared/cluster/config-values.ts'

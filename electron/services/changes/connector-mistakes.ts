@@ -2,9 +2,9 @@
 import { z } from 'zod'
 import { AssertionError } from '#broker/base/assert'
 import { hasHidingSetting, needsDatabaseCheck } from '#broker/model/hiding-settings'
-import type { ClusterChange } from '#contract/changes'
-import { ServerFinding } from '#contract/connect'
-import { listChangedSettings } from '#contract/logic/connect/connector-secrets'
+import type { ClusterChange } from '#contract/services/changes'
+import { ServerFinding } from '#contract/services/connect'
+import { listChangedSettings } from '#logic/connect/connector-secrets'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 
 type SaveConnector = Extract<ClusterChange, { type: 'saveConnector' }>

@@ -1,8 +1,8 @@
 /** Creates a topic. The undo deletes it again, but only while it has no records. */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import type { ClusterChange } from '#contract/services/changes'
 import type { ChangeHandler } from '../shared/changes/change-handler.ts'
 import { createTopicCommand, createTopics, validateTopics } from '../shared/changes/create-topic.ts'
 import { readSameTopic } from '../shared/changes/identity.ts'

@@ -1,9 +1,9 @@
 /** Deletes the records of a topic or of one partition, all or up to an offset. */
 import type { TopicMetadata } from '#broker'
 import { assert } from '#broker/base/assert'
-import type { ClusterChange } from '#contract/changes'
-import { findRecordDeletionProblem } from '#contract/logic/changes/record-deletion'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import type { ClusterChange } from '#contract/services/changes'
+import { findRecordDeletionProblem } from '#logic/changes/record-deletion'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import { sentOnce } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeHandler } from '../shared/changes/change-handler.ts'
 import { findReplacement, readSameTopic, toTopicKey } from '../shared/changes/identity.ts'

@@ -2,7 +2,7 @@
 
 import type { KafkaClient, TopicMetadata } from '#broker'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { ClusterChange } from '#contract/changes'
+import type { ClusterChange } from '#contract/services/changes'
 import { sentOnce } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeHandler } from '../shared/changes/change-handler.ts'
 import { readSameTopic, toTopicKey } from '../shared/changes/identity.ts'

@@ -2,7 +2,7 @@
 
 import { assert } from '#broker/base/assert'
 import type { Caveat } from '#contract/caveat'
-import { type ChangePreview, type ClusterChange, isPermanentDeletion } from '#contract/changes'
+import { type ChangePreview, type ClusterChange, isPermanentDeletion } from '#contract/services/changes'
 import { type Identity } from '#contract/values'
 import type { ChangeContext, ChangeDescription } from '../shared/changes/change-handler.ts'
 import { findReplacement, readIdentities } from '../shared/changes/identity.ts'

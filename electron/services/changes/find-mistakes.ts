@@ -1,7 +1,7 @@
 /** Finds changes that Kafka accepts, but that cannot mean what was typed. They are refused, except as an undo. */
 import { KafkaError } from '#broker'
-import type { ClusterChange } from '#contract/changes'
-import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
+import type { ClusterChange } from '#contract/services/changes'
+import { listAclMistakes } from '#logic/access/acl-mistakes'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { findConnectorMistake } from './connector-mistakes.ts'
 

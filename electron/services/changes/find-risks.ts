@@ -2,9 +2,9 @@
 
 import { KafkaError } from '#broker'
 import { advice, approximate, type Caveat, mergeCaveats, type WithCaveats } from '#contract/caveat'
-import type { ClusterChange } from '#contract/changes'
-import { checkTopicName } from '#contract/logic/changes/topic-name'
-import { expandRole } from '#contract/roles'
+import type { ClusterChange } from '#contract/services/changes'
+import { expandRole } from '#contract/services/roles'
+import { checkTopicName } from '#logic/changes/topic-name'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { findOwnPrincipal } from '../shared/rights/own-principal.ts'
 import { describeChanges, type Step } from './describe-changes.ts'

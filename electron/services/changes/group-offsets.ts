@@ -2,7 +2,7 @@
 
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
-import type { ClusterChange } from '#contract/changes'
+import type { ClusterChange } from '#contract/services/changes'
 import type { ChangeContext, ChangeHandler } from '../shared/changes/change-handler.ts'
 import { findReplacement, readIdentities } from '../shared/changes/identity.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'

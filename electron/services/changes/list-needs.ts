@@ -1,7 +1,7 @@
 /** The permissions that a change needs. The brokers check new topics and configs with `validateOnly` instead. */
-import { listResetPermissions } from '#contract/access'
-import type { ClusterChange } from '#contract/changes'
-import { addedBy } from '#contract/logic/changes/reassignment'
+import { listResetPermissions } from '#contract/services/access'
+import type { ClusterChange } from '#contract/services/changes'
+import { addedBy } from '#logic/changes/reassignment'
 import type { Need } from '../shared/rights/missing-permissions.ts'
 import { ROLE_TOPIC } from '../shared/rights/role-topic.ts'
 

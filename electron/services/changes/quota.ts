@@ -1,8 +1,9 @@
 /** Sets or removes one client quota. */
 
 import { KafkaError } from '#broker'
-import type { ClusterChange } from '#contract/changes'
-import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/quotas'
+import { asSentence } from '#broker/data/text/sentence'
+import type { ClusterChange } from '#contract/services/changes'
+import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/services/quotas'
 import { compareValue, sentOnce } from '../shared/changes/carry-out.ts'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'
 import { APPLIED } from '../shared/changes/outcome.ts'
@@ -10,7 +11,6 @@ import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { readQuotas } from '../shared/cluster/read-quotas.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 import { listEarlierChanges } from './earlier-changes.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 

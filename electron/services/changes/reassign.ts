@@ -1,8 +1,8 @@
 /** Starts a run of the balancer. It has no undo, because the run has its own roll back. */
 
 import { MIB } from '#broker/base/units'
-import type { ClusterChange } from '#contract/changes'
-import { bytesToCopy } from '#contract/logic/changes/reassignment'
+import type { ClusterChange } from '#contract/services/changes'
+import { bytesToCopy } from '#logic/changes/reassignment'
 import type { ChangeHandler } from '../shared/changes/change-handler.ts'
 import { APPLIED, notApplied, notSent } from '../shared/changes/outcome.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'

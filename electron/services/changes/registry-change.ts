@@ -10,10 +10,10 @@ import {
 import { describeLoss } from '#broker/client/registry/subject-versions'
 import { splitUrls } from '#broker/model/split-urls'
 import { nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
-import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import type { ClusterChange } from '#contract/services/changes'
 import type { Identity } from '#contract/values'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import {
   type ChangeContext,
   type ChangeDescription,

@@ -1,11 +1,11 @@
 /** Saves or deletes a role, together with its ACLs. After a failure at any step, the same change finishes the work. */
 
 import { waitUntil } from '#broker/base/wait-until'
-import { type Acl, aclCommand, aclKey } from '#contract/acls'
-import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { createLockoutCheck } from '#contract/logic/access/acl-lockout'
-import { findRoleProblem, formatRole, planRole } from '#contract/roles'
+import { type Acl, aclCommand, aclKey } from '#contract/services/acls'
+import type { ClusterChange } from '#contract/services/changes'
+import { findRoleProblem, formatRole, planRole } from '#contract/services/roles'
+import { createLockoutCheck } from '#logic/access/acl-lockout'
 import { sentOnce } from '../shared/changes/carry-out.ts'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'
 import { APPLIED } from '../shared/changes/outcome.ts'

@@ -10,7 +10,7 @@ import {
   writeSubjectSettings,
 } from '#broker/client/registry/subject-settings'
 import { formatNames } from '#broker/data/text/format-names'
-import type { ClusterChange } from '#contract/changes'
+import type { ClusterChange } from '#contract/services/changes'
 import { compareValue } from '../shared/changes/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'

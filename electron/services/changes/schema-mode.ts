@@ -2,8 +2,8 @@
 
 import { z } from 'zod'
 import { nullIfNotFound } from '#broker/system/http/service-error'
-import type { ClusterChange } from '#contract/changes'
-import { RegistryMode } from '#contract/schemas'
+import type { ClusterChange } from '#contract/services/changes'
+import { RegistryMode } from '#contract/services/schemas'
 import { compareValue } from '../shared/changes/carry-out.ts'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'
 import { APPLIED } from '../shared/changes/outcome.ts'

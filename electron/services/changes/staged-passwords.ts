@@ -1,4 +1,4 @@
-import type { ClusterChange } from '#contract/changes'
+import type { ClusterChange } from '#contract/services/changes'
 import type { ConnectionId } from '#contract/values'
 import { setPassword } from './user-changes.ts'
 

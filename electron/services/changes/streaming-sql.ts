@@ -1,9 +1,9 @@
 /** Creates, replaces or drops an object of streaming SQL. No topic is deleted. */
 
-import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { KsqlEvent, ksql } from '#contract/ksql'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import type { ClusterChange } from '#contract/services/changes'
+import { KsqlEvent, ksql } from '#contract/services/ksql'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'
 import { APPLIED } from '../shared/changes/outcome.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'

@@ -1,5 +1,5 @@
 /** Builds the undo of a change: before it is sent, and again when its outcome is known. */
-import type { ClusterChange } from '#contract/changes'
+import type { ClusterChange } from '#contract/services/changes'
 import type { ChangeContext, ChangeOutcome, ObjectState } from '../shared/changes/change-handler.ts'
 import { findDoubt, mayHaveEffect } from '../shared/changes/outcome.ts'
 import { getHandler } from './change-handlers.ts'

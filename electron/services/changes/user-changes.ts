@@ -4,7 +4,7 @@
  */
 
 import { assert } from '#broker/base/assert'
-import type { ClusterChange } from '#contract/changes'
+import type { ClusterChange } from '#contract/services/changes'
 import { sentOnce } from '../shared/changes/carry-out.ts'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'
 import { APPLIED } from '../shared/changes/outcome.ts'

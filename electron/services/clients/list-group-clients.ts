@@ -1,7 +1,7 @@
 import type { ClientList } from '#broker/model/applications/application'
 import { isDefaultName, toApplicationName } from '#broker/model/applications/client-name'
 import { incomplete } from '#contract/caveat'
-import { type Observed } from '#contract/clients'
+import { type Observed } from '#contract/services/clients'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'

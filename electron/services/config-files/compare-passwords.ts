@@ -1,8 +1,8 @@
 /** Compares the passwords in Secrets with those of existing users. Kafka returns no credential, so only a login can tell. */
 import { createClientRuntime, KafkaClient, KafkaError } from '#broker'
 import { formatNames } from '#broker/data/text/format-names'
-import { type PasswordChoice, SECRET_PLACEHOLDER } from '#contract/config-files'
 import { refusal } from '#contract/errors'
+import { type PasswordChoice, SECRET_PLACEHOLDER } from '#contract/services/config-files'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { LiveCluster } from './read-live-state.ts'

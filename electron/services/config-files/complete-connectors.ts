@@ -1,8 +1,8 @@
 /** Gives the connectors of files their safe settings, with the same function as the form and the command. */
 import { formatNames } from '#broker/data/text/format-names'
-import { SECRET_PLACEHOLDER } from '#contract/config-files'
-import type { OldOffsetsChoice } from '#contract/connect'
 import { type Choice, listChoices, refusal } from '#contract/errors'
+import { SECRET_PLACEHOLDER } from '#contract/services/config-files'
+import type { OldOffsetsChoice } from '#contract/services/connect'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import type { ClusterState, ConnectorState } from './cluster-state.ts'
 import type { LiveCluster } from './read-live-state.ts'

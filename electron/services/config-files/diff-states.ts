@@ -2,12 +2,12 @@
 
 import { haveSameFields, withoutFields } from '#broker/client/registry/open-fields'
 import { withoutInheriting } from '#broker/client/registry/whole-schema'
-import { aclKey } from '#contract/acls'
-import type { ClusterChange } from '#contract/changes'
-import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/config-files'
-import { describeRecipient, maskSecrets } from '#contract/logic/connect/connector-secrets'
-import { QuotaName } from '#contract/quotas'
-import { expandRole, formatRole } from '#contract/roles'
+import { aclKey } from '#contract/services/acls'
+import type { ClusterChange } from '#contract/services/changes'
+import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/services/config-files'
+import { QuotaName } from '#contract/services/quotas'
+import { expandRole, formatRole } from '#contract/services/roles'
+import { describeRecipient, maskSecrets } from '#logic/connect/connector-secrets'
 import { normalize } from '../shared/cluster/config-values.ts'
 import {
   type ClusterState,

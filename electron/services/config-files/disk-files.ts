@@ -6,9 +6,9 @@ import path from 'node:path'
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { replaceFile } from '#broker/system/files/replace-file'
-import { MAX_CONFIG_FILES } from '#contract/config-files'
 import { AppError } from '#contract/errors'
-import { decodeTextFile } from '#contract/logic/text/text-file'
+import { MAX_CONFIG_FILES } from '#contract/services/config-files'
+import { decodeTextFile } from '#logic/files/text-file'
 
 const MAX_TOTAL_BYTES = 32 * MIB
 /** Ends the search in a wrong folder, such as the home folder. */

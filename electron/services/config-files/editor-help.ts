@@ -1,10 +1,10 @@
 /** What the editor needs without a cluster: completions, which are derived from the formats, and the mistakes of a file. */
 
 import { z } from 'zod'
+import { findNearestName } from '#broker/data/text/nearest-name'
 import { topicConfigs } from '#broker/server/config/topic-configs'
 import { approximate } from '#contract/caveat'
-import type { Completions, ConfigPlan } from '#contract/config-files'
-import { findNearestName } from '#contract/logic/text/nearest-name'
+import type { Completions, ConfigPlan } from '#contract/services/config-files'
 import { KafkaMirrorMaker2 } from './mirror-resource.ts'
 import { ConfigFiles } from './read-files.ts'
 import {

@@ -1,8 +1,8 @@
 /** Writes a cluster as YAML, and says what the files cannot express. */
 import { checkConfig } from '#broker/ecosystem/connect/index'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
-import type { ObjectScope } from '#contract/config-files'
 import { AppError } from '#contract/errors'
+import type { ObjectScope } from '#contract/services/config-files'
 import { formatReplicas, toScopeFilter } from './cluster-state.ts'
 import { explainScopes } from './explain-scopes.ts'
 import { formatState } from './format-state.ts'

@@ -1,7 +1,7 @@
 /** Finds the topics, and their subjects, that pruning must keep because a service owns them. */
 import { incomplete } from '#contract/caveat'
-import type { ClusterChange } from '#contract/changes'
-import { splitConnectUrls } from '#contract/connections'
+import type { ClusterChange } from '#contract/services/changes'
+import { splitConnectUrls } from '#contract/services/connections'
 import { findTopicOwner, formatOwner, type OwnerFacts } from '../shared/owners/owners.ts'
 import { readOwnerFacts } from '../shared/owners/read-owner-facts.ts'
 import { hasSqlCommandTopic, type LiveCluster } from './read-live-state.ts'

@@ -1,7 +1,7 @@
 /** Finds the changes that take access from the connection, without which Loupe could neither finish nor undo a plan. */
-import type { Acl } from '#contract/acls'
-import type { ClusterChange } from '#contract/changes'
-import { expandRole } from '#contract/roles'
+import type { Acl } from '#contract/services/acls'
+import type { ClusterChange } from '#contract/services/changes'
+import { expandRole } from '#contract/services/roles'
 import type { OwnPrincipal } from '../shared/rights/own-principal.ts'
 import type { ClusterState } from './cluster-state.ts'
 

@@ -1,9 +1,9 @@
 import type { ApplicationDetail, Permission } from '#broker/model/applications/application'
 import { STREAMS_TOPIC } from '#broker/model/applications/client-name'
-import { ACL_WILDCARD, Acl } from '#contract/acls'
-import type { AclFileKind } from '#contract/clients'
-import { type Observed } from '#contract/clients'
 import { AppError } from '#contract/errors'
+import { ACL_WILDCARD, Acl } from '#contract/services/acls'
+import type { AclFileKind } from '#contract/services/clients'
+import { type Observed } from '#contract/services/clients'
 import { createEmptyState } from './cluster-state.ts'
 import { formatState } from './format-state.ts'
 

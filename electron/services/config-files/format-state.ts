@@ -1,9 +1,9 @@
 /** Writes a state as YAML. The order is fixed, so that two exports can be compared. It contains no password. */
 import { stringify } from 'yaml'
 import { toComparable } from '#broker/client/registry/open-fields'
-import { type Acl, toKafkaCliName } from '#contract/acls'
-import { CONNECTOR_MASK, replaceSecrets, STORED_SECRET } from '#contract/logic/connect/connector-secrets'
-import { RoleResourceType } from '#contract/roles'
+import { type Acl, toKafkaCliName } from '#contract/services/acls'
+import { RoleResourceType } from '#contract/services/roles'
+import { CONNECTOR_MASK, replaceSecrets, STORED_SECRET } from '#logic/connect/connector-secrets'
 import {
   type ClusterState,
   type ConnectorState,

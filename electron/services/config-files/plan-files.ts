@@ -1,12 +1,17 @@
 /** Compares files with a cluster, and lets the cluster check each change. */
 
+import { findNearestName } from '#broker/data/text/nearest-name'
 import { topicConfigs } from '#broker/server/config/topic-configs'
 import { approximate } from '#contract/caveat'
-import { ClusterChange } from '#contract/changes'
-import { type ConfigPlan, ObjectKind, type ObjectScope, type PasswordChoice } from '#contract/config-files'
-import type { OldOffsetsChoice } from '#contract/connect'
-import { splitIntoBatches } from '#contract/logic/changes/change-batches'
-import { findNearestName } from '#contract/logic/text/nearest-name'
+import { ClusterChange } from '#contract/services/changes'
+import {
+  type ConfigPlan,
+  ObjectKind,
+  type ObjectScope,
+  type PasswordChoice,
+} from '#contract/services/config-files'
+import type { OldOffsetsChoice } from '#contract/services/connect'
+import { splitIntoBatches } from '#logic/changes/change-batches'
 import { THROTTLE_CONFIG } from '../shared/cluster/config-entries.ts'
 import { findOwnPrincipal, type OwnPrincipal } from '../shared/rights/own-principal.ts'
 import { type ClusterState, type ObjectFilter, toScopeFilter, toVersionName } from './cluster-state.ts'

@@ -7,9 +7,9 @@ import {
   toPortableConfig,
 } from '#broker/ecosystem/connect/index'
 import { advice, approximate, type Caveat } from '#contract/caveat'
-import type { ConfigFix, Connector, ConnectorConfig, ConnectorSetting } from '#contract/connect'
 import { AppError } from '#contract/errors'
-import { CONNECTOR_MASK, STORED_SECRET } from '#contract/logic/connect/connector-secrets'
+import type { ConfigFix, Connector, ConnectorConfig, ConnectorSetting } from '#contract/services/connect'
+import { CONNECTOR_MASK, STORED_SECRET } from '#logic/connect/connector-secrets'
 import type { ConnectCall } from './connect-call.ts'
 import { summarizeJava } from './java-summary.ts'
 import { readWarnings } from './read-connectors.ts'

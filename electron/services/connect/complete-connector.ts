@@ -8,8 +8,8 @@ import {
   readTopicKinds,
   withPlanned,
 } from '#broker/ecosystem/connect/index'
-import { ConfigCompletion, type ConnectorConfig, type OldOffsetsChoice } from '#contract/connect'
 import { refusal } from '#contract/errors'
+import { ConfigCompletion, type ConnectorConfig, type OldOffsetsChoice } from '#contract/services/connect'
 import { askLoupeWorker, readHasOldOffsets } from '../shared/connect/old-offsets.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'

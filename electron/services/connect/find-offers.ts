@@ -1,9 +1,9 @@
 /** Finds other ways to run a config from a tutorial: on this machine's servers, or with the original connector. */
 import dns from 'node:dns/promises'
 import { toPortableConfig } from '#broker/ecosystem/connect/index'
-import type { ConfigFix, ConnectorConfig } from '#contract/connect'
-import { listChangedSettings } from '#contract/logic/connect/connector-secrets'
-import { suggestPlugin } from '#contract/logic/connect/tested-plugins'
+import type { ConfigFix, ConnectorConfig } from '#contract/services/connect'
+import { listChangedSettings } from '#logic/connect/connector-secrets'
+import { suggestPlugin } from '#logic/connect/tested-plugins'
 
 const MAX_LOOKUPS = 8
 const LOOKUP_TIMEOUT_MS = 2_000

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { checkConfig } from '#broker/ecosystem/connect/index'
 import { approximate } from '#contract/caveat'
-import { withSettings } from '#contract/logic/connect/connector-secrets'
+import { withSettings } from '#logic/connect/connector-secrets'
 import { summarizeJava, withSummary } from './java-summary.ts'
 
 const OLD_CONFIG = {

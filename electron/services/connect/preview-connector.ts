@@ -12,14 +12,14 @@ import { splitList } from '#broker/ecosystem/connect/index'
 import { ONLY_IN_JAVA, TRANSFORM_LABEL } from '#broker/model/fixed-phrases'
 import { TimeLimiter } from '#broker/system/threads/time-limit'
 import { approximate } from '#contract/caveat'
+import { AppError } from '#contract/errors'
 import {
   type ConfigFix,
   type ConnectorConfig,
   type ConnectorFailure,
   type ConnectorPreview,
   PreviewStep,
-} from '#contract/connect'
-import { AppError } from '#contract/errors'
+} from '#contract/services/connect'
 import { withFollowers } from '../shared/cluster/followers.ts'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
 import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'

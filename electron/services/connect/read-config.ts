@@ -6,10 +6,10 @@ import { PayloadError } from '#broker/data/payload-error'
 import { parseProperties } from '#broker/data/text/java-properties'
 import { readSettingValues, withoutNulls } from '#broker/ecosystem/connect/index'
 import { parseStatement, toConnectorConfig } from '#broker/ecosystem/ksql/index'
-import type { ConnectorConfig } from '#contract/connect'
 import { AppError } from '#contract/errors'
-import { UNRESOLVED } from '#contract/logic/client-config/config-entries'
-import { splitShellWords } from '#contract/logic/client-config/read-shell'
+import type { ConnectorConfig } from '#contract/services/connect'
+import { UNRESOLVED } from '#logic/client-config/config-entries'
+import { splitShellWords } from '#logic/client-config/read-shell'
 
 /** Reads a file of config as code. */
 export type ReadResources = (text: string) => {

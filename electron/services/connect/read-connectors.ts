@@ -11,7 +11,7 @@ import {
   type ConnectorFailure,
   ConnectorHistory,
   type ConnectWorker,
-} from '#contract/connect'
+} from '#contract/services/connect'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
 import { connectorPath, InfoReply } from '../shared/connect/connect-client.ts'
 import type { ConnectCall } from './connect-call.ts'

@@ -1,8 +1,8 @@
 /** Reads the plugins of a worker, and the settings of one. */
 import { z } from 'zod'
 import { advice, approximate } from '#contract/caveat'
-import type { ConnectorConfig, ConnectorSetting } from '#contract/connect'
 import { AppError } from '#contract/errors'
+import type { ConnectorConfig, ConnectorSetting } from '#contract/services/connect'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
 import { listRemarks, readWorkerConverters, toCaveat, toFix } from './compare-with-java.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'

@@ -1,9 +1,9 @@
 /** Reads the lag of sinks. A sink that has failed has no members, so only its config tells which topics it reads. */
 import { RE2JS, RE2JSException } from 're2js'
 import type { KafkaClient } from '#broker'
-import type { Connector } from '#contract/connect'
 import { type Figure, sumKnown, withDoubt } from '#contract/figure'
-import { countLogOffsets, UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
+import type { Connector } from '#contract/services/connect'
+import { countLogOffsets, UNKNOWN_LAG_REASON } from '#logic/health/lag'
 import { abortAfter } from '../shared/cluster/link.ts'
 import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'

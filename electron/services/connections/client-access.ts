@@ -12,17 +12,17 @@ import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '
 import { basicAuthorization, type HttpEndpoint } from '#broker/system/http/http-client'
 import { toTokenSource } from '#broker/system/http/to-token-source'
 import { type TokenSource } from '#broker/system/http/token-source'
+import { AppError } from '#contract/errors'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
   LOGIN_LABELS,
   NO_CONNECTION_SECURITY,
   splitConnectUrls,
-} from '#contract/connections'
-import { AppError } from '#contract/errors'
-import type { KubernetesSettings } from '#contract/kubernetes'
-import { listLocalActions } from '#contract/logic/connections/local-actions'
-import { CREDENTIAL_LABELS } from '#contract/logic/connections/token-presets'
+} from '#contract/services/connections'
+import type { KubernetesSettings } from '#contract/types/kubernetes'
+import { listLocalActions } from '#logic/connections/local-actions'
+import { CREDENTIAL_LABELS } from '#logic/connections/token-presets'
 import type { EngineService } from '../shared/engines/engine-client.ts'
 import { toKubectlEnvironment } from './kubernetes/kubectl.ts'
 

@@ -5,9 +5,9 @@
 
 import { z } from 'zod'
 import { splitUrls } from '#broker/model/split-urls'
-import { ConnectionInput, ConnectionSecrets, ConnectionSecurity } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { parseJsonFile } from '#contract/logic/text/text-file'
+import { ConnectionInput, ConnectionSecrets, ConnectionSecurity } from '#contract/services/connections'
+import { parseJsonFile } from '#logic/files/text-file'
 import { MAX_PROFILES } from '../../store/profile-store.ts'
 
 export const PortableConnection = ConnectionInput.omit({ id: true })

@@ -7,9 +7,9 @@ import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { type NetworkConnection, NetworkError, UnknownCertificateError } from '#broker/base/network'
 import { parseAddress } from '#broker/client/connection/parse-address'
+import { asSentence } from '#broker/data/text/sentence'
 import { KUBERNETES_CONTEXT } from '#broker/model/fixed-phrases'
-import type { TestStep } from '#contract/connection-checks'
-import { asSentence } from '../shared/runtime/sentence.ts'
+import type { TestStep } from '#contract/types/connection-checks'
 
 /** Timeout of one step. */
 export const STEP_TIMEOUT_MS = 8_000

@@ -4,8 +4,8 @@ import type { Clock } from '#broker/base/clock'
 import { waitUntil } from '#broker/base/wait-until'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { listServers } from '#contract/logic/connections/list-servers'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
+import { listServers } from '#logic/connections/list-servers'
 import type { Connections } from './connections-service.ts'
 
 /** A job needs its connection to end cleanly, but a cluster that is down must not block the deletion. */

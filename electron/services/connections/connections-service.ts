@@ -10,15 +10,15 @@ import { describeError } from '#broker/base/logger'
 import { forgetAccessTokens } from '#broker/system/http/access-token'
 import type { HttpEndpoint } from '#broker/system/http/http-client'
 import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
 import {
   type ConnectionProfile,
   type ConnectionSecrets,
   getClientConfigFolder,
   SecretName,
-} from '#contract/connections'
-import { AppError } from '#contract/errors'
-import type { MaskingRules } from '#contract/settings'
-import type { ConnectionTraffic } from '#contract/traffic'
+} from '#contract/services/connections'
+import type { MaskingRules } from '#contract/services/settings'
+import type { ConnectionTraffic } from '#contract/types/traffic'
 import { type ConnectionId, fromAssistantId, isLocalId, withoutVariant } from '#contract/values'
 import { mergeSecrets } from '../../store/secret-store.ts'
 import type {

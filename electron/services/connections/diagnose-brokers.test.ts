@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
-import type { BrokerDiagnosis } from '#contract/connection-checks'
+import type { BrokerDiagnosis } from '#contract/types/connection-checks'
 import { diagnoseBrokers } from './diagnose-brokers.ts'
 
 /** A server that accepts connections and closes each connection when its first request arrives. */

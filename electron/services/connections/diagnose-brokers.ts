@@ -7,8 +7,8 @@ import { type ClientAccess, KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { NO_BROKER } from '#broker/model/fixed-phrases'
 import { apiVersions } from '#broker/protocol/generated/api-versions'
-import type { BrokerDiagnosis, TestStep } from '#contract/connection-checks'
 import { AppError } from '#contract/errors'
+import type { BrokerDiagnosis, TestStep } from '#contract/types/connection-checks'
 import { resolveHost, runStep, STEP_TIMEOUT_MS, type StepContext, testConnect } from './connection-steps.ts'
 
 /** Maximum number of brokers that are checked. */

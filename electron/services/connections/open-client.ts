@@ -4,8 +4,12 @@ import type { Clock } from '#broker/base/clock'
 import type { Logger } from '#broker/base/logger'
 import type { BrokerStates } from '#broker/client/health/broker-states'
 import type { HttpEndpoint } from '#broker/system/http/http-client'
-import { type ConnectionProfile, type ConnectionState, NO_CONNECTION_SECURITY } from '#contract/connections'
-import type { MaskingRules } from '#contract/settings'
+import {
+  type ConnectionProfile,
+  type ConnectionState,
+  NO_CONNECTION_SECURITY,
+} from '#contract/services/connections'
+import type { MaskingRules } from '#contract/services/settings'
 import type { ConnectionId } from '#contract/values'
 import type { ProfileStore } from '../../store/profile-store.ts'
 import type { SecretStore } from '../../store/secret-store.ts'

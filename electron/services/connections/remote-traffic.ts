@@ -1,7 +1,7 @@
 /** Adds up the traffic that all threads have with one remote cluster, and passes orders to their links. */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
-import type { ConnectionTraffic, TrafficCount, TrafficPurpose } from '#contract/traffic'
+import type { ConnectionTraffic, TrafficCount, TrafficPurpose } from '#contract/types/traffic'
 import { Link, type LinkOrder } from '../shared/cluster/link.ts'
 import { addTraffic, openLinkChannel } from '../shared/cluster/thread-links.ts'
 

@@ -3,7 +3,7 @@ import { type ClientAccess, systemRuntime } from '#broker'
 import { forgetAccessTokens } from '#broker/system/http/access-token'
 import { resumeLogins } from '#broker/system/http/cancelled-logins'
 import { requestAccessToken } from '#broker/system/http/http-client'
-import type { KubernetesSettings } from '#contract/kubernetes'
+import type { KubernetesSettings } from '#contract/types/kubernetes'
 import { readWithKubectl } from './kubernetes/kubectl.ts'
 
 /**

@@ -4,11 +4,11 @@
  */
 import { createHash } from 'node:crypto'
 import { BoundedCache } from '#broker/base/bounded-cache'
-import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/connections'
-import { GuardMode, splitConnectUrls } from '#contract/connections'
-import { listServers } from '#contract/logic/connections/list-servers'
-import { findStrictestProfile } from '#contract/logic/connections/strictest-profile'
+import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/services/connections'
+import { GuardMode, splitConnectUrls } from '#contract/services/connections'
 import { ConnectionId, LOCAL_CONNECTION_ID, OTHER_LOGIN_MARK } from '#contract/values'
+import { listServers } from '#logic/connections/list-servers'
+import { findStrictestProfile } from '#logic/connections/strictest-profile'
 import { separateSecrets } from './separate-secrets.ts'
 
 /** The connection that was attached least recently is forgotten first. */

@@ -11,23 +11,23 @@ import { NetworkError } from '#broker/base/network'
 import { DAY_MS, MINUTE_MS } from '#broker/base/units'
 import { describeAwsSource } from '#broker/client/connection/aws-credentials'
 import { listSubjects } from '#broker/client/registry/list-subjects'
+import { asSentence } from '#broker/data/text/sentence'
 import { splitUrls } from '#broker/model/split-urls'
 import { forgetAccessTokens } from '#broker/system/http/access-token'
 import { requestAccessToken } from '#broker/system/http/http-client'
 import type { TokenSource } from '#broker/system/http/token-source'
-import type { SuppliedSetting, TestStep } from '#contract/connection-checks'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
   LOGIN_LABELS,
   type SaslMechanism,
-} from '#contract/connections'
-import { describeSuppliedSettings } from '#contract/logic/client-config/supplied-settings'
+} from '#contract/services/connections'
+import type { SuppliedSetting, TestStep } from '#contract/types/connection-checks'
+import { describeSuppliedSettings } from '#logic/client-config/supplied-settings'
 import { type ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { ConnectClient } from '../shared/connect/connect-client.ts'
 import { EngineClient } from '../shared/engines/engine-client.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 import {
   buildClientAccess,
   buildConnectEndpoints,

@@ -1,8 +1,8 @@
 /** What a rule hides stays readable nowhere in a record, and different keys stay different. */
 import { expect, it } from 'vitest'
-import type { CopyRule, CopySpec } from '#contract/copy'
-import { parseRuleTarget } from '#contract/logic/copies/rule-target'
-import { DEFAULT_SETTINGS } from '#contract/settings'
+import type { CopyRule, CopySpec } from '#contract/services/copy'
+import { DEFAULT_SETTINGS } from '#contract/services/settings'
+import { parseRuleTarget } from '#logic/copies/rule-target'
 import { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
 import { planHiddenCopies } from './plan-hidden-copies.ts'

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto'
 import { crc32 } from 'node:zlib'
 import { murmur2 } from '#broker'
 import { type AppError, refusal } from '#contract/errors'
-import { allowChoice } from '#contract/write-plan'
+import { allowChoice } from '#contract/types/write-plan'
 
 /** So many keys need 200 MB. */
 const MAX_COMPARED_KEYS = 12_000_000

@@ -5,8 +5,8 @@
 
 import { systemRuntime } from '#broker'
 import { approximate, incomplete, mergeCaveats } from '#contract/caveat'
-import type { SkippedRecord } from '#contract/copy'
-import { describeUnreadableTime } from '#contract/logic/filter/time-value'
+import type { SkippedRecord } from '#contract/services/copy'
+import { describeUnreadableTime } from '#logic/filter/time-value'
 import { MATCH_CASE } from '../shared/records/letter-cases.ts'
 import { toFileError } from '../shared/runtime/file-error.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { WritePlan } from '#contract/write-plan'
+import { WritePlan } from '#contract/types/write-plan'
 import { migrateWritePlan } from './migrate-write-plan.ts'
 
 it('keeps what the plan of an import from 0.9.0 has decided', () => {

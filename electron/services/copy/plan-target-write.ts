@@ -1,8 +1,8 @@
 /** Makes the `WritePlan` of a copy or an import. */
 import { type KafkaClient, systemRuntime } from '#broker'
-import type { TopicTarget } from '#contract/copy'
-import { MAX_RECORD_TYPES } from '#contract/producing'
-import { type PartPlan, type WritePlan, withPartitioner } from '#contract/write-plan'
+import type { TopicTarget } from '#contract/services/copy'
+import { MAX_RECORD_TYPES } from '#contract/services/producing'
+import { type PartPlan, type WritePlan, withPartitioner } from '#contract/types/write-plan'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { planWrite } from '../shared/payloads/plan-write.ts'
 import { readSampledPayloads } from '../shared/payloads/read-sampled-payloads.ts'

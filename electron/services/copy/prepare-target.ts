@@ -2,7 +2,7 @@
 
 import { assert } from '#broker/base/assert'
 import { AppError } from '#contract/errors'
-import { withPartitioner } from '#contract/write-plan'
+import { withPartitioner } from '#contract/types/write-plan'
 import { withFurtherTombstones } from '../shared/payloads/key-follower.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
 import { countFilePartitions } from './count-file-partitions.ts'

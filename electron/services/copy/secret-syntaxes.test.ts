@@ -4,8 +4,8 @@ import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { Masker } from '#broker/data/masking/masker'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
-import type { CopyRule } from '#contract/copy'
-import { DEFAULT_SETTINGS } from '#contract/settings'
+import type { CopyRule } from '#contract/services/copy'
+import { DEFAULT_SETTINGS } from '#contract/services/settings'
 import {
   GUESSED_LISTS,
   GUESSED_TEXTS,

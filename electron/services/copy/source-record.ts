@@ -11,8 +11,8 @@ import {
   writeRecord,
 } from '#broker/protocol/record'
 import { type Caveat } from '#contract/caveat'
-import type { CopyProgress } from '#contract/copy'
 import type { Choice } from '#contract/errors'
+import type { CopyProgress } from '#contract/services/copy'
 import type { Cell } from './files/file-rows.ts'
 
 export const PARTS = ['key', 'value'] as const

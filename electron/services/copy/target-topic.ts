@@ -3,8 +3,8 @@
 import { randomUUID } from 'node:crypto'
 import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
 import { findCoordinator } from '#broker/protocol/generated/find-coordinator'
-import { COPY_ID_PREFIX } from '#contract/copy'
-import type { TopicConfigs } from '#contract/write-plan'
+import { COPY_ID_PREFIX } from '#contract/services/copy'
+import type { TopicConfigs } from '#contract/types/write-plan'
 import {
   addOfflineCoordinators,
   OFFSETS_TOPIC,

@@ -1,7 +1,7 @@
 /** Finds out whether the decoded text of a key or value shows all of its bytes. */
 
 import { readContainerHeader } from '#broker/data/serde/avro/avro-container'
-import { NO_FIELD_LABELS } from '#contract/exact-copy'
+import { NO_FIELD_LABELS } from '#contract/services/exact-copy'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { PayloadReader } from './payload-reader.ts'

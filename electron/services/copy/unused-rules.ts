@@ -1,9 +1,10 @@
 /** Reports the rules that find nothing in the sample. A mask with a typing error would copy in clear what it should hide. */
-import type { CopyRule } from '#contract/copy'
-import { pathText } from '#contract/logic/filter/condition'
-import { findNearestField, sampleFields } from '#contract/logic/records/field-samples'
-import type { TextRecord } from '#contract/logic/records/record-text'
-import { findNearestName } from '#contract/logic/text/nearest-name'
+
+import { findNearestName } from '#broker/data/text/nearest-name'
+import type { CopyRule } from '#contract/services/copy'
+import { pathText } from '#logic/filter/condition'
+import { findNearestField, sampleFields } from '#logic/records/field-samples'
+import type { TextRecord } from '#logic/records/record-text'
 
 export type PartRule = Extract<CopyRule, { readonly target: unknown }>
 

@@ -6,6 +6,7 @@
 import { z } from 'zod'
 import { COMPRESSION_NAMES } from '#broker/protocol/compression/codec'
 import { Caveats } from '#contract/caveat'
+import { query, stream } from '#contract/define'
 import {
   type CopyPlan,
   CopyProgress,
@@ -14,10 +15,9 @@ import {
   FileLayout,
   FileSource,
   TopicSource,
-} from '#contract/copy'
-import { query, stream } from '#contract/define'
-import type { MaskingRules } from '#contract/settings'
-import { WritePlan } from '#contract/write-plan'
+} from '#contract/services/copy'
+import type { MaskingRules } from '#contract/services/settings'
+import { WritePlan } from '#contract/types/write-plan'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { RulePlan } from './rule-plan.ts'
 import type { RuleSettings } from './transform/compile-rule.ts'

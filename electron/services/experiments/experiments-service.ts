@@ -10,7 +10,12 @@ import { Listeners } from '#broker/model/listeners'
 import { startWorker } from '#broker/system/threads/start-worker'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { type Experiment, ExperimentReport, MAX_REPORTS, type RunResult } from '#contract/experiments'
+import {
+  type Experiment,
+  ExperimentReport,
+  MAX_REPORTS,
+  type RunResult,
+} from '#contract/services/experiments'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'

@@ -1,18 +1,14 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
 
 import type { Application } from '#broker/model/applications/application'
-import { COPY_ID_PREFIX } from '#contract/copy'
-import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/flow'
-import type { GroupDetail } from '#contract/groups'
-import type { KsqlQuery, KsqlSource } from '#contract/ksql'
-import { queryNameOf } from '#contract/ksql'
-import { capitalize } from '#contract/logic/health/forecast-text'
-import {
-  findQueryProblem,
-  findStreamsProblem,
-  type QueryHealth,
-} from '#contract/logic/health/workload-problems'
-import { VERDICT_LABELS } from '#contract/verdict'
+import { COPY_ID_PREFIX } from '#contract/services/copy'
+import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/services/flow'
+import type { GroupDetail } from '#contract/services/groups'
+import type { KsqlQuery, KsqlSource } from '#contract/services/ksql'
+import { queryNameOf } from '#contract/services/ksql'
+import { VERDICT_LABELS } from '#contract/types/verdict'
+import { capitalize } from '#logic/health/forecast-text'
+import { findQueryProblem, findStreamsProblem, type QueryHealth } from '#logic/health/workload-problems'
 import type { GroupTraffic, Traffic } from '../shared/cluster/traffic.ts'
 import { findOwnerByName, listPrefixes, STREAMS_TOPIC } from '../shared/owners/owners.ts'
 import type { FlowConnector, FlowProducer } from './read-sources.ts'

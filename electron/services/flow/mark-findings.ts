@@ -1,5 +1,5 @@
-import type { FlowNode } from '#contract/flow'
-import type { AttentionItem } from '#contract/health'
+import type { FlowNode } from '#contract/services/flow'
+import type { AttentionItem } from '#contract/services/health'
 
 const LABELS: Readonly<Record<string, string>> = {
   deadLetters: 'Gets dead letters',

@@ -4,8 +4,8 @@
  * keep the other from being read.
  */
 import { MIB } from '#broker/base/units'
-import type { ScanRange } from '#contract/messages'
-import type { SearchBudget } from '#contract/search-plan'
+import type { ScanRange } from '#contract/services/messages'
+import type { SearchBudget } from '#contract/types/search-plan'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 
 /** The share of a topic in one round. A smaller one is not worth a request, and a larger one delays the other topics. */

@@ -3,7 +3,7 @@
 import { partitionKey } from '#broker/base/partition-key'
 import type { Runtime } from '#broker/base/runtime'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { ScanRange } from '#contract/messages'
+import type { ScanRange } from '#contract/services/messages'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import { readOffsets } from '../shared/offsets/read-offsets.ts'

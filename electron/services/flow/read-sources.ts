@@ -1,16 +1,16 @@
 /** Reads the connectors and the producers of a cluster, with their topics. */
 
+import { asSentence } from '#broker/data/text/sentence'
 import { MirrorNames } from '#broker/ecosystem/connect/index'
 import type { AppServices } from '#contract'
 import { incomplete, selectCaveats, toFailureCaveat, type WithCaveats } from '#contract/caveat'
-import type { ConnectorConfig } from '#contract/connect'
-import type { FlowProblem } from '#contract/flow'
+import type { ConnectorConfig } from '#contract/services/connect'
+import type { FlowProblem } from '#contract/services/flow'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'
 import { readWrittenTopics } from '../shared/connect/read-written-topics.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 
 export interface FlowConnector {
   readonly name: string

@@ -6,12 +6,12 @@
 import { ValueView } from '#broker/data/paths/value-view'
 import { openEnvelope } from '#broker/data/paths/wrappers'
 import { showsMask } from '#broker/data/text/mask'
-import type { TracedRecord } from '#contract/flow'
-import { pathText } from '#contract/logic/filter/condition'
-import { buildEscapedTextPattern } from '#contract/logic/filter/escaped-text'
-import { listByteTexts, readInteger } from '#contract/logic/records/hex-text'
-import type { WholeRecord } from '#contract/messages'
-import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
+import type { TracedRecord } from '#contract/services/flow'
+import type { WholeRecord } from '#contract/services/messages'
+import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
+import { pathText } from '#logic/filter/condition'
+import { buildEscapedTextPattern } from '#logic/filter/escaped-text'
+import { listByteTexts, readInteger } from '#logic/records/hex-text'
 
 const MAX_PREVIEW_CHARACTERS = 200
 

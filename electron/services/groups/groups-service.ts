@@ -2,12 +2,13 @@
 
 import type { TopicPartition } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
+import { asSentence } from '#broker/data/text/sentence'
 import type { AppServices } from '#contract'
 import { type Caveat, explainCaveats, incomplete, toFailureCaveat } from '#contract/caveat'
 import { unknownFigure, withDoubt } from '#contract/figure'
-import type { GroupSummary } from '#contract/groups'
-import { computeGroupDetailMs } from '#contract/logic/connections/refresh-pace'
-import { UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
+import type { GroupSummary } from '#contract/services/groups'
+import { computeGroupDetailMs } from '#logic/connections/refresh-pace'
+import { UNKNOWN_LAG_REASON } from '#logic/health/lag'
 import {
   type ClusterAccess,
   formatItemError,
@@ -31,7 +32,6 @@ import {
 } from '../shared/offsets/logged-groups.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
 import { findSubscribedTopics } from '../shared/offsets/subscriptions.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 import { deleteGroup } from './delete-group.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
 import { createGroupMembers } from './group-members.ts'

@@ -5,13 +5,13 @@ import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { describeKafkaLack } from '#broker/client/abilities'
 import { formatNames } from '#broker/data/text/format-names'
+import { plural } from '#broker/data/text/format-number'
+import { asSentence } from '#broker/data/text/sentence'
 import { advice, type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
-import type { AttentionItem } from '#contract/health'
-import { REASSIGNMENT_ID } from '#contract/logic/health/attention'
-import { plural } from '#contract/logic/text/format-number'
+import type { AttentionItem } from '#contract/services/health'
+import { REASSIGNMENT_ID } from '#logic/health/attention'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { readController } from '../shared/cluster/read-controller.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 
 /** The first request finds a healthy controller. Both together last longer than an election. */
 const CONTROLLER_TIMEOUTS_MS = [1_500, 2_500] as const

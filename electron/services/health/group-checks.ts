@@ -1,13 +1,13 @@
 /** Groups that have members and little lag, but do not work: Streams groups that wait, and share groups that drop dead letters. */
 
 import type { Admin, KafkaClient, KafkaError } from '#broker'
+import { asSentence } from '#broker/data/text/sentence'
 import { mergeCaveats, toFailureCaveat } from '#contract/caveat'
-import type { AttentionItem } from '#contract/health'
-import { findStreamsProblem } from '#contract/logic/health/workload-problems'
+import type { AttentionItem } from '#contract/services/health'
+import { findStreamsProblem } from '#logic/health/workload-problems'
 import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { COORDINATOR_TIMEOUT_MS } from '../shared/offsets/group-offsets.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 import type { Findings } from './cluster-checks.ts'
 
 type Problem = Omit<AttentionItem, 'since'>

@@ -3,25 +3,21 @@
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { HOUR_MS } from '#broker/base/units'
+import { formatRate } from '#broker/data/text/format-bytes'
+import { asSentence } from '#broker/data/text/sentence'
 import type { AppServices } from '#contract'
-import type { BalanceRun } from '#contract/balancer'
 import { type Caveat, toFailureCaveat } from '#contract/caveat'
-import type { FlowProblem } from '#contract/flow'
-import type { AttentionItem, Workload } from '#contract/health'
-import { queryNameOf } from '#contract/ksql'
-import type { LocalClusterStatus } from '#contract/local-cluster'
-import {
-  DEAD_LETTER_TOPIC_PATTERN,
-  findQueryProblem,
-  findStoppedSide,
-} from '#contract/logic/health/workload-problems'
-import { formatRate } from '#contract/logic/text/format-bytes'
+import type { BalanceRun } from '#contract/services/balancer'
+import type { FlowProblem } from '#contract/services/flow'
+import type { AttentionItem, Workload } from '#contract/services/health'
+import { queryNameOf } from '#contract/services/ksql'
+import type { LocalClusterStatus } from '#contract/services/local-cluster'
 import { type ConnectionId, isLocalId } from '#contract/values'
+import { DEAD_LETTER_TOPIC_PATTERN, findQueryProblem, findStoppedSide } from '#logic/health/workload-problems'
 import type { ReachableLab } from '../shared/cluster/reachable-lab.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'
 import { findRunningServices, type ServiceSources } from '../shared/owners/running-services.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 import {
   findMissingController,
   findReassignments,

@@ -2,10 +2,10 @@
 
 import type { AppServices } from '#contract'
 import { advice, type Caveat } from '#contract/caveat'
-import type { GroupStats } from '#contract/history'
-import { findAttentionItems, findUnknownDelays } from '#contract/logic/health/attention'
-import { downControllersIfQuorumLost, markDownBrokers } from '#contract/logic/health/down-nodes'
+import type { GroupStats } from '#contract/services/history'
 import { type ConnectionId, fromAssistantId, isLocalId } from '#contract/values'
+import { findAttentionItems, findUnknownDelays } from '#logic/health/attention'
+import { downControllersIfQuorumLost, markDownBrokers } from '#logic/health/down-nodes'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { SlowSources } from '../shared/runtime/slow-sources.ts'
 import {

@@ -1,8 +1,8 @@
 /** The groups of a coordinator that does not answer have no samples and no verdict, so health reports their lag itself. */
 import type { Clock } from '#broker/base/clock'
 import { formatFigure, numberOf, withDoubt } from '#contract/figure'
-import type { AttentionItem } from '#contract/health'
-import { toGroupItemId, toSilentItemId } from '#contract/logic/health/attention'
+import type { AttentionItem } from '#contract/services/health'
+import { toGroupItemId, toSilentItemId } from '#logic/health/attention'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { explainLoggedLag, readLoggedGroups } from '../shared/offsets/logged-groups.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'

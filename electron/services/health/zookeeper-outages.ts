@@ -18,8 +18,8 @@ import { describeClientQuotas } from '#broker/protocol/generated/describe-client
 import { describeConfigs } from '#broker/protocol/generated/describe-configs'
 import { metadata } from '#broker/protocol/generated/metadata'
 import { errorNameOf } from '#broker/protocol/kafka-error'
-import type { AttentionItem } from '#contract/health'
-import { formatRoughDuration } from '#contract/logic/health/forecast-text'
+import type { AttentionItem } from '#contract/services/health'
+import { formatRoughDuration } from '#logic/health/forecast-text'
 import { JsonStore } from '../../store/json-store.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 

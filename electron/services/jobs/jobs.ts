@@ -2,13 +2,13 @@
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
+import { asSentence } from '#broker/data/text/sentence'
 import { Listeners } from '#broker/model/listeners'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import type { Job, JobProgress } from '#contract/jobs'
+import type { Job, JobProgress } from '#contract/services/jobs'
 import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
 import type { JobContext, JobRunner, JobSpec } from '../shared/runtime/job-runner.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
 
 /** Maximum number of running jobs. */

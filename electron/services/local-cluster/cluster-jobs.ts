@@ -1,10 +1,10 @@
 /** Jobs that work on the data of a stopped cluster. A cluster runs one at a time. */
 import { DataDirectoryError } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { asSentence } from '#broker/data/text/sentence'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
 import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
 import { DATA_IN_USE } from './node-actions.ts'
 

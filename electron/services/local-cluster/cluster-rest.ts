@@ -9,7 +9,7 @@ import type { KafkaClient, LocalCluster } from '#broker'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import { SECOND_MS } from '#broker/base/units'
-import { DEMO_CLIENT_IDS } from '#contract/logic/demo-shop'
+import { DEMO_CLIENT_IDS } from '#logic/demo-shop'
 
 /** Longer than the interval of most scrapers of metrics. */
 const REST_AFTER_MS = 20 * SECOND_MS

@@ -18,8 +18,8 @@ import {
   type PortChoice,
   type PortOwner,
   type Project,
-} from '#contract/local-cluster'
-import { DEFAULT_REMOTE_TIER } from '#contract/remote-tier'
+} from '#contract/services/local-cluster'
+import { DEFAULT_REMOTE_TIER } from '#contract/types/remote-tier'
 import { ConnectionId, LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
 import type { ClusterStateStore } from '../../store/cluster-state.ts'
 import type { JsonStore } from '../../store/json-store.ts'

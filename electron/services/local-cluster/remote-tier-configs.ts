@@ -1,4 +1,4 @@
-import type { RemoteTier } from '#contract/remote-tier'
+import type { RemoteTier } from '#contract/types/remote-tier'
 
 /** The names of the broker configs, by field of a remote tier. */
 export const STORE_CONFIGS = {

@@ -6,7 +6,7 @@
 import { KafkaError, type PartitionReader } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { ScanInput } from '#contract/messages'
+import type { ScanInput } from '#contract/services/messages'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 

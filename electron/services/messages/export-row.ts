@@ -1,9 +1,9 @@
 /** A row of an export: a record with its complete payloads. */
 import type { BatchHeader, RecordView } from '#broker'
 import { isJson } from '#broker/data/serde/text-decoder'
-import type { TextRecord } from '#contract/logic/records/record-text'
-import type { PayloadPreview, RecordPreview } from '#contract/messages'
-import type { PayloadFormat } from '#contract/payload-formats'
+import type { PayloadPreview, RecordPreview } from '#contract/services/messages'
+import type { PayloadFormat } from '#contract/types/payload-formats'
+import type { TextRecord } from '#logic/records/record-text'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { addDefaults, readPlainText } from './payload.ts'
 import { type RowSource, toRecordRow } from './record-rows.ts'

@@ -2,8 +2,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import type { ReadEvent } from '#contract/messages'
-import { RecordFilter } from '#contract/record-filter'
+import type { ReadEvent } from '#contract/services/messages'
+import { RecordFilter } from '#contract/types/record-filter'
 import { exportTopics } from './export-topics.ts'
 
 it('refuses matches that differ only in letter case, and leaves no file', async () => {

@@ -5,15 +5,15 @@ import type { z } from 'zod'
 import { rename } from '#broker/system/files/held-files'
 import type { Caveat } from '#contract/caveat'
 import { listChoices } from '#contract/errors'
+import type { messages, ReadEvent } from '#contract/services/messages'
+import type { RecordFilter } from '#contract/types/record-filter'
 import {
   CSV_HEADER,
   recordAsCsv,
   recordAsJson,
   withCsvTopic,
   withJsonTopic,
-} from '#contract/logic/records/record-text'
-import type { messages, ReadEvent } from '#contract/messages'
-import type { RecordFilter } from '#contract/record-filter'
+} from '#logic/records/record-text'
 import { LetterCases } from '../shared/records/letter-cases.ts'
 import { toFileError } from '../shared/runtime/file-error.ts'
 import { partialPath } from '../shared/runtime/partial-path.ts'

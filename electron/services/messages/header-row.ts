@@ -1,6 +1,7 @@
 /** Creates the rows of `readRows`. */
-import { cutToRootCause, isStackTraceHeader } from '#contract/logic/records/stack-trace'
-import type { PayloadPreview } from '#contract/messages'
+
+import type { PayloadPreview } from '#contract/services/messages'
+import { cutToRootCause, isStackTraceHeader } from '#logic/records/stack-trace'
 import type { RowContent } from '../shared/records/header-rows.ts'
 import { toExportRow } from './export-row.ts'
 import { toPayloadPreview } from './payload.ts'

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import type { RecordView } from '#broker'
-import { type Condition, toRecordFilter } from '#contract/logic/filter/condition'
-import { parseExpression } from '#contract/logic/filter/parse-expression'
-import type { RecordPreview } from '#contract/messages'
-import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
+import type { RecordPreview } from '#contract/services/messages'
+import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
+import { type Condition, toRecordFilter } from '#logic/filter/condition'
+import { parseExpression } from '#logic/filter/parse-expression'
 import { createMatchLocator } from './locate-match.ts'
 import { toPayloadPreview } from './payload.ts'
 

@@ -4,7 +4,7 @@ import { jsonStringsOr } from '#broker/data/paths/json-tokens'
 import { ValueView } from '#broker/data/paths/value-view'
 import { isJson } from '#broker/data/serde/text-decoder'
 import { MASK } from '#broker/data/text/mask'
-import type { TextPayload } from '#contract/logic/records/record-text'
+import type { TextPayload } from '#logic/records/record-text'
 import {
   createWordFinder,
   isDistinctive,

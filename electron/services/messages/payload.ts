@@ -8,8 +8,8 @@ import {
   VALUE_CHUNK_BYTES,
   type ValueChunk,
   WIDE_PREVIEW_CHARACTERS,
-} from '#contract/messages'
-import type { PayloadFormat } from '#contract/payload-formats'
+} from '#contract/services/messages'
+import type { PayloadFormat } from '#contract/types/payload-formats'
 import { formatHex, isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { DecodedPayload } from '../shared/payloads/schema-payload.ts'
 

@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import type { ReadEvent, ScanInput } from '#contract/messages'
+import type { ReadEvent, ScanInput } from '#contract/services/messages'
 import type { TopicEvent } from '../shared/records/topic-events.ts'
 
 interface ReadOptions {

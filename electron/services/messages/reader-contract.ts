@@ -4,7 +4,6 @@
  */
 import { z } from 'zod'
 import type { RecordAddress } from '#broker'
-import type { DeclaredField } from '#contract/declared-field'
 import { query, stream } from '#contract/define'
 import type {
   LinesEvent,
@@ -15,8 +14,9 @@ import type {
   SchemaKey,
   TopicsScan,
   ValueChunk,
-} from '#contract/messages'
-import type { PayloadFormats } from '#contract/payload-formats'
+} from '#contract/services/messages'
+import type { DeclaredField } from '#contract/types/declared-field'
+import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { HeaderRowEvent, RowContent } from '../shared/records/header-rows.ts'
 import type { TopicEvent } from '../shared/records/topic-events.ts'

@@ -7,14 +7,14 @@ import type { SchemaCodec } from '#broker/data/serde/schema-codec'
 import { isVendorKey } from '#broker/data/serde/vendor-frame'
 import type { RecordView } from '#broker/protocol/record'
 import { incomplete } from '#contract/caveat'
-import { looksLikeXml } from '#contract/logic/records/xml-text'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
   type Payload,
   type PayloadSchema,
   VALUE_CHUNK_BYTES,
-} from '#contract/messages'
-import type { PayloadFormats } from '#contract/payload-formats'
+} from '#contract/services/messages'
+import type { PayloadFormats } from '#contract/types/payload-formats'
+import { looksLikeXml } from '#logic/records/xml-text'
 import { decodeAs, encodeAs, openSchemaFiles } from '../shared/payloads/payload-format.ts'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'

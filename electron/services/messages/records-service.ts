@@ -7,9 +7,14 @@ import type { Random } from '#broker/base/random'
 import { Masker } from '#broker/data/masking/masker'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { toTopicsScan } from '#contract/logic/records/scan-topics'
-import { MAX_LOADED_HEADERS, type RecordDetail, type ScanInput, type TopicsScan } from '#contract/messages'
-import { type PayloadFormats } from '#contract/payload-formats'
+import {
+  MAX_LOADED_HEADERS,
+  type RecordDetail,
+  type ScanInput,
+  type TopicsScan,
+} from '#contract/services/messages'
+import { type PayloadFormats } from '#contract/types/payload-formats'
+import { toTopicsScan } from '#logic/records/scan-topics'
 import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { watchBypass } from '../shared/cluster/followers.ts'
 import { logIn } from '../shared/cluster/log-in.ts'

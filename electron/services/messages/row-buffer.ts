@@ -1,5 +1,5 @@
-import { MIN_LATE_MS } from '#contract/logic/records/scan-order'
-import type { RecordPreview } from '#contract/messages'
+import type { RecordPreview } from '#contract/services/messages'
+import { MIN_LATE_MS } from '#logic/records/scan-order'
 
 /** Memory estimates: the fixed overhead of a row, and the size of one character. */
 const ROW_OVERHEAD_BYTES = 256

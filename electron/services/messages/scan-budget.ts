@@ -5,7 +5,7 @@
  */
 import type { Clock } from '#broker/base/clock'
 import { MIB } from '#broker/base/units'
-import { SEARCH_BUDGET, type SearchBudget } from '#contract/search-plan'
+import { SEARCH_BUDGET, type SearchBudget } from '#contract/types/search-plan'
 import type { PartitionCursor } from './scan-cursor.ts'
 
 /** The size of the records is unknown at first, and can be a megabyte. */

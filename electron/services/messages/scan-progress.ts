@@ -1,7 +1,7 @@
 /** Measures how far a scan has come, in each topic and in all. */
 import { type Caveat, incomplete, mergeCaveats, withSubject } from '#contract/caveat'
-import { spanAll } from '#contract/logic/records/offset-set'
-import type { ScanRange } from '#contract/messages'
+import type { ScanRange } from '#contract/services/messages'
+import { spanAll } from '#logic/records/offset-set'
 import { describeAwaited } from '../shared/records/omissions.ts'
 import { listScanCaveats, type ScanProgress } from './scan-caveats.ts'
 import type { PartitionCursor } from './scan-cursor.ts'

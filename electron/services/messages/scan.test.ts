@@ -10,8 +10,8 @@ import { SeededRandom } from '#broker/base/random'
 import { writeCrc } from '#broker/protocol/record-batch'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import { listSeeds } from '#broker/testing/case-counts'
-import type { ScanEvent, ScanInput, ScanRange } from '#contract/messages'
-import { createSearchFilter } from '#contract/record-filter'
+import type { ScanEvent, ScanInput, ScanRange } from '#contract/services/messages'
+import { createSearchFilter } from '#contract/types/record-filter'
 import {
   createFakeClient,
   DEFAULT_SCAN_INPUT,

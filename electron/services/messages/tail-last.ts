@@ -3,10 +3,10 @@
  * tail, which is often far larger than the range, so a caller that wants its first rows soon gets the late ones afterwards.
  */
 import { incomplete, mergeCaveats } from '#contract/caveat'
-import { countTailOffsets, describeUnreadTail } from '#contract/logic/records/range'
-import { continueScan, toTopicsScan } from '#contract/logic/records/scan-topics'
-import type { ScanEvent, ScanInput, ScanRange, TopicsScan } from '#contract/messages'
-import { SEARCH_BUDGET } from '#contract/search-plan'
+import type { ScanEvent, ScanInput, ScanRange, TopicsScan } from '#contract/services/messages'
+import { SEARCH_BUDGET } from '#contract/types/search-plan'
+import { countTailOffsets, describeUnreadTail } from '#logic/records/range'
+import { continueScan, toTopicsScan } from '#logic/records/scan-topics'
 import { defersTail, isPage, isSample } from './scan-shape.ts'
 
 type Progress = Extract<ScanEvent, { type: 'progress' }>

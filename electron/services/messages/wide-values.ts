@@ -1,5 +1,10 @@
 /** Bounds the memory that the wide previews of a scan take in the UI. */
-import { PREVIEW_CHARACTERS, type RecordPreview, type ScanEvent, type ScanInput } from '#contract/messages'
+import {
+  PREVIEW_CHARACTERS,
+  type RecordPreview,
+  type ScanEvent,
+  type ScanInput,
+} from '#contract/services/messages'
 
 /** After this many characters of wide values, a scan sends short previews. A live tail drops its oldest rows instead. */
 const MAX_WIDE_CHARACTERS = 100_000_000

@@ -1,5 +1,5 @@
-import type { ActivityEntry } from '#contract/activity'
-import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/metrics'
+import type { ActivityEntry } from '#contract/services/activity'
+import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/services/metrics'
 
 type Change = Pick<ActivityEntry, 'timeMs' | 'action' | 'objectName'>
 

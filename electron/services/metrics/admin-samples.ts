@@ -2,9 +2,9 @@
 
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
-import { countLogOffsets } from '#contract/logic/health/lag'
-import type { MetricId } from '#contract/metric-catalog'
-import type { MetricEvent } from '#contract/metrics'
+import type { MetricEvent } from '#contract/services/metrics'
+import type { MetricId } from '#contract/types/metric-catalog'
+import { countLogOffsets } from '#logic/health/lag'
 import { findFullestDisk } from '../shared/cluster/fullest-disk.ts'
 import type { UncommittedPartition } from '../shared/offsets/uncommitted.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'

@@ -3,8 +3,8 @@
  * itself. It performs no I/O.
  */
 import { assert } from '#broker/base/assert'
-import { combineValues, resolveMetricDefinition } from '#contract/metric-catalog'
-import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/metrics'
+import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/services/metrics'
+import { combineValues, resolveMetricDefinition } from '#contract/types/metric-catalog'
 import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'
 import { PROBLEMS_METRIC } from './problem-samples.ts'
 import { GROUP_METRICS, isPartial, matchesQuery, mayMissGroups, type Sample } from './sample.ts'

@@ -1,5 +1,5 @@
-import { formatRoughDuration } from '#contract/logic/health/forecast-text'
-import { describeBound } from '#contract/metrics'
+import { describeBound } from '#contract/services/metrics'
+import { formatRoughDuration } from '#logic/health/forecast-text'
 import type { AlertChange } from './alert-checker.ts'
 import { getMetricDefinition, UNREACHABLE_METRIC } from './sample.ts'
 

@@ -1,6 +1,6 @@
 import type { HttpEndpoint } from '#broker/system/http/http-client'
-import type { MBeanSource } from '#contract/metric-catalog'
-import type { MetricsEndpoint } from '#contract/metrics'
+import type { MetricsEndpoint } from '#contract/services/metrics'
+import type { MBeanSource } from '#contract/types/metric-catalog'
 import type { Sample } from './sample.ts'
 
 export interface Endpoint extends MetricsEndpoint, Pick<HttpEndpoint, 'proxy' | 'tls'> {

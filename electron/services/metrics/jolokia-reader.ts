@@ -3,7 +3,7 @@ import { MIB } from '#broker/base/units'
 import { parseObjectName } from '#broker/server/metrics/object-name'
 import { flattenAttributes } from '#broker/server/metrics/prometheus'
 import { AppError } from '#contract/errors'
-import type { MBeanSource } from '#contract/metric-catalog'
+import type { MBeanSource } from '#contract/types/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
 import { requestText } from './http-text.ts'
 

@@ -8,9 +8,14 @@
  */
 import pLimit from 'p-limit'
 import { AppError } from '#contract/errors'
-import type { TimeRange } from '#contract/logic/health/lag-history'
-import { METRICS_INTERVAL_MS, type MetricEvent, type MetricQuery, type MetricSeries } from '#contract/metrics'
+import {
+  METRICS_INTERVAL_MS,
+  type MetricEvent,
+  type MetricQuery,
+  type MetricSeries,
+} from '#contract/services/metrics'
 import type { ConnectionId } from '#contract/values'
+import type { TimeRange } from '#logic/health/lag-history'
 import type { Database, SqlRow } from '../../store/database.ts'
 import { getMetricDefinition, matchesQuery, type Sample, seriesKey } from './sample.ts'
 

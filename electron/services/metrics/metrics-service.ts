@@ -1,11 +1,11 @@
 /** The `metrics` service: stored series, events, alerts, endpoints and the MBean browser. */
 
+import { matchesFilter } from '#broker/data/text/list-filter'
 import { basicAuthorization } from '#broker/system/http/http-client'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { matchesFilter } from '#contract/logic/text/list-filter'
-import { combineValues } from '#contract/metric-catalog'
-import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricSeries } from '#contract/metrics'
+import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricSeries } from '#contract/services/metrics'
+import { combineValues } from '#contract/types/metric-catalog'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { activityToMetricEvents } from './action-events.ts'
 import type { Collector } from './collector.ts'

@@ -9,7 +9,7 @@ import {
 } from '#broker/server/metrics/object-name'
 import { type PrometheusSeries, prometheusSeriesOf } from '#broker/server/metrics/prometheus'
 import { AppError } from '#contract/errors'
-import type { MBeanSource } from '#contract/metric-catalog'
+import type { MBeanSource } from '#contract/types/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
 import { toUsualName } from './exporter-names.ts'
 import { requestText } from './http-text.ts'

@@ -1,4 +1,4 @@
-import type { MetricSeries } from '#contract/metrics'
+import type { MetricSeries } from '#contract/services/metrics'
 import { findOwnerByName } from '../shared/owners/owners.ts'
 
 /**

@@ -1,7 +1,7 @@
+import { matchesPattern } from '#broker/data/text/list-filter'
 import { AppError } from '#contract/errors'
-import { matchesPattern } from '#contract/logic/text/list-filter'
-import { type MetricDefinition, resolveMetricDefinition } from '#contract/metric-catalog'
-import type { MetricQuery } from '#contract/metrics'
+import type { MetricQuery } from '#contract/services/metrics'
+import { type MetricDefinition, resolveMetricDefinition } from '#contract/types/metric-catalog'
 
 /**
  * One value of a metric series. `item` is a topic, consumer group, API or error code. `node` and `item` are empty if

@@ -1,5 +1,5 @@
 /** Converts the raw attribute values that were read from an endpoint to samples. Counters become rates. */
-import { type MBeanSource, METRICS, resolveMetricDefinition } from '#contract/metric-catalog'
+import { type MBeanSource, METRICS, resolveMetricDefinition } from '#contract/types/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
 import { createJolokiaReader } from './jolokia-reader.ts'
 import { createPrometheusReader } from './prometheus-reader.ts'

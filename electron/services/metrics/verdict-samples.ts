@@ -1,7 +1,7 @@
 /** Turns the delay and the verdict of each group into samples, so that an alert rule can watch them. */
 import { numberOf } from '#contract/figure'
-import type { GroupStats } from '#contract/history'
-import { VERDICT_LABELS } from '#contract/verdict'
+import type { GroupStats } from '#contract/services/history'
+import { VERDICT_LABELS } from '#contract/types/verdict'
 import type { Sample } from './sample.ts'
 
 export const DELAY_METRIC = 'group_delay'

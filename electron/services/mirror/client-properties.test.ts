@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { SaslLogin } from '#broker'
 import { PropertyReader } from '#broker/client/properties/property-reader'
 import { readClientAccess } from '#broker/client/properties/security-properties'
-import { maskSecrets } from '#contract/logic/connect/connector-secrets'
+import { maskSecrets } from '#logic/connect/connector-secrets'
 import { toClientProperties } from './client-properties.ts'
 
 const password = ['se"cr\\et\n1 $', '{env:HOME}'].join('')

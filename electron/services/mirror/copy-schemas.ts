@@ -17,6 +17,7 @@ import {
 import { addVersion, describeLoss, readVersion } from '#broker/client/registry/subject-versions'
 import type { RegisteredVersion } from '#broker/client/registry/whole-schema'
 import { formatNames } from '#broker/data/text/format-names'
+import { asSentence } from '#broker/data/text/sentence'
 import { nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -24,7 +25,6 @@ import { carryOut, combineReadings, compareValue, type Reading } from '../shared
 import { withGracePeriod } from '../shared/changes/grace-period.ts'
 import { APPLIED, describeOutcome, findDoubt, mayHaveEffect } from '../shared/changes/outcome.ts'
 import { describeLeftSettings } from '../shared/payloads/left-settings.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 
 const MAX_VERSIONS = 1_000
 const Mode = z.object({ mode: z.string() })

@@ -4,26 +4,26 @@ import { z } from 'zod'
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
+import { plural } from '#broker/data/text/format-number'
 import { toSiblingConfig } from '#broker/ecosystem/connect/index'
 import { MIRROR_GAP_PHRASES } from '#broker/model/fixed-phrases'
 import type { AppServices } from '#contract'
 import { advice, incomplete, mergeCaveats } from '#contract/caveat'
-import { type ClusterChange, getConfirmationText } from '#contract/changes'
-import type { ServerFinding } from '#contract/connect'
-import type { ConnectionProfile } from '#contract/connections'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { requireAllDone } from '#contract/logic/changes/change-results'
-import { maskSecrets } from '#contract/logic/connect/connector-secrets'
-import { plural } from '#contract/logic/text/format-number'
+import { type ClusterChange, getConfirmationText } from '#contract/services/changes'
+import type { ServerFinding } from '#contract/services/connect'
+import type { ConnectionProfile } from '#contract/services/connections'
 import {
   type Drill,
   type MirrorAddress,
   type MirrorSide,
   type MirrorSpec,
   mirror as methods,
-} from '#contract/mirror'
+} from '#contract/services/mirror'
 import { type ConnectionId, isLocalId } from '#contract/values'
+import { requireAllDone } from '#logic/changes/change-results'
+import { maskSecrets } from '#logic/connect/connector-secrets'
 import { withGracePeriod } from '../shared/changes/grace-period.ts'
 import { runLoggedChange } from '../shared/changes/logged-change.ts'
 import { isCancellation } from '../shared/changes/outcome.ts'

@@ -10,8 +10,8 @@ import {
   MirrorNames,
   OffsetTranslator,
 } from '#broker/ecosystem/connect/index'
-import type { ServerFinding } from '#contract/connect'
 import { AppError } from '#contract/errors'
+import type { ServerFinding } from '#contract/services/connect'
 import { ClientCache, type ThreadClient } from '../shared/cluster/client-cache.ts'
 import type { MirrorCall, SideAddress } from './worker-contract.ts'
 

@@ -9,11 +9,11 @@ import {
   toMirrorConfigs,
   withAllowances,
 } from '#broker/ecosystem/connect/index'
-import type { ConnectorConfig, ServerFinding } from '#contract/connect'
 import { AppError } from '#contract/errors'
-import { maskSecrets } from '#contract/logic/connect/connector-secrets'
-import type { MirrorSpec } from '#contract/mirror'
+import type { ConnectorConfig, ServerFinding } from '#contract/services/connect'
+import type { MirrorSpec } from '#contract/services/mirror'
 import type { ConnectionId } from '#contract/values'
+import { maskSecrets } from '#logic/connect/connector-secrets'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { ConnectEndpoint } from '../shared/connect/connect-client.ts'
 import { toClientProperties, toRegistryProperties } from './client-properties.ts'

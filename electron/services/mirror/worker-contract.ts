@@ -2,9 +2,9 @@
 
 import { z } from 'zod'
 import { type Caveat } from '#contract/caveat'
-import type { ConnectorConfig } from '#contract/connect'
 import { query, stream } from '#contract/define'
-import type { Drill, MirrorPlan, MirrorStatus, Verification } from '#contract/mirror'
+import type { ConnectorConfig } from '#contract/services/connect'
+import type { Drill, MirrorPlan, MirrorStatus, Verification } from '#contract/services/mirror'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 
 export interface SideAddress {

@@ -2,7 +2,7 @@
 
 import { clampInt64, type Int64, int64ToJson } from '#broker/base/int64'
 import { exactFigure, withDoubt } from '#contract/figure'
-import { boundRereadAndSkipped, type PlannedOffset } from '#contract/offsets'
+import { boundRereadAndSkipped, type PlannedOffset } from '#contract/services/offsets'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import type { GroupPosition } from '../shared/offsets/group-positions.ts'
 

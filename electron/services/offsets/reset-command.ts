@@ -1,6 +1,6 @@
 /** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
 import { SECOND_MS } from '#broker/base/units'
-import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
+import type { PlannedOffset, ResetStrategy } from '#contract/services/offsets'
 import { type ClusterAddress, formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import type { GroupState } from '../shared/offsets/group-positions.ts'
 

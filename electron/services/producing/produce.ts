@@ -7,7 +7,7 @@ import { type KafkaClient, KafkaError, type Producer, type TopicMetadata } from 
 import { type Clock, delay } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
-import type { ProducedRecord, ProduceInput } from '#contract/producing'
+import type { ProducedRecord, ProduceInput } from '#contract/services/producing'
 import { RecordWrite } from '../shared/changes/record-write.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import type { RecordParts } from '../shared/payloads/topic-fitter.ts'

@@ -1,7 +1,7 @@
 import { InvalidSchemaError } from '#broker/data/serde/schema-source'
 import { AppError } from '#contract/errors'
-import { checkSchemaFiles } from '#contract/logic/records/schema-files'
-import type { SchemaFiles } from '#contract/proto-schema'
+import type { SchemaFiles } from '#contract/types/proto-schema'
+import { checkSchemaFiles } from '#logic/records/schema-files'
 
 /** @throws AppError with code `invalid-input`. */
 export async function readDescriptorSet(set: {

@@ -15,7 +15,7 @@ import {
   type FeedInput,
   MAX_BATCH_RECORDS,
   type PayloadInput,
-} from '#contract/producing'
+} from '#contract/services/producing'
 import { receiveBytes } from '../../host/contract-bytes.ts'
 import {
   describeWriteFailure,

@@ -1,8 +1,8 @@
 /** Creates the records of a produce run from its value and header templates. */
 import type { ProducerRecord } from '#broker'
-import { createRunKeyInput, generateRunKey } from '#contract/logic/producing/run-keys'
-import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/logic/producing/template'
-import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/producing'
+import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/services/producing'
+import { createRunKeyInput, generateRunKey } from '#logic/producing/run-keys'
+import { fillTemplate, parseTemplate, type TemplateContext } from '#logic/producing/template'
 import type { PayloadEncoder } from '../shared/payloads/payload-encoder.ts'
 import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 

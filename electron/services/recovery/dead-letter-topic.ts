@@ -1,5 +1,5 @@
 /** Chooses the topic for the copy of a skipped record. */
-import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-problems'
+import { DEAD_LETTER_TOPIC_PATTERN } from '#logic/health/workload-problems'
 
 const OWN_SUFFIX = '.dead-letters'
 const MAX_TOPIC_LENGTH = 249

@@ -1,11 +1,11 @@
 /** Reads the records that wait from a commit on, and marks those that stand out. */
 
 import { MIB } from '#broker/base/units'
+import { formatBytes } from '#broker/data/text/format-bytes'
 import { type Caveat, incomplete, type WithCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import { PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
-import { isMarked, WAITING_PAGE_RECORDS } from '#contract/recovery'
+import { PREVIEW_CHARACTERS, type RecordPreview } from '#contract/services/messages'
+import { isMarked, WAITING_PAGE_RECORDS } from '#contract/services/recovery'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import { markRecords, type Outline, outlineRecord } from './mark-records.ts'
 import {

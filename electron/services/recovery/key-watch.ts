@@ -4,13 +4,13 @@
  */
 import { KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { asSentence } from '#broker/data/text/sentence'
 import { AppError } from '#contract/errors'
-import type { SendBackPlan } from '#contract/recovery'
+import type { SendBackPlan } from '#contract/services/recovery'
 import { KeyIdentities } from '../shared/payloads/key-identity.ts'
 import type { StoredKey } from '../shared/payloads/key-index.ts'
 import { SEARCH_LIMITS, StoredKeys } from '../shared/payloads/stored-keys.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 import { positionKey } from './sent-store.ts'
 import { WaitingLetters } from './waiting-letters.ts'
 

@@ -4,9 +4,9 @@
  */
 
 import { describeError } from '#broker/base/logger'
-import { listResetPermissions } from '#contract/access'
 import { AppError } from '#contract/errors'
-import { requireResetResult, toResetInput } from '#contract/logic/changes/single-change'
+import { listResetPermissions } from '#contract/services/access'
+import { requireResetResult, toResetInput } from '#logic/changes/single-change'
 import { toTopicKey } from '../shared/changes/identity.ts'
 import { assertGroupIsEmpty } from '../shared/offsets/change-offsets.ts'
 import { readPositions } from '../shared/offsets/group-positions.ts'

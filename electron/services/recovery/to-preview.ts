@@ -1,5 +1,5 @@
 /** Shortens a record for a list. */
-import type { PayloadPreview, RecordPreview } from '#contract/messages'
+import type { PayloadPreview, RecordPreview } from '#contract/services/messages'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 
 export function toPreview(headerRow: HeaderRow, maxCharacters: number): RecordPreview {

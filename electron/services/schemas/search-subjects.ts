@@ -1,8 +1,8 @@
 /** Finds subjects by the names of their fields, or by a schema id. */
 import { z } from 'zod'
+import { matchesFilter } from '#broker/data/text/list-filter'
 import { nullIfNotFound } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
-import { matchesFilter } from '#contract/logic/text/list-filter'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { listFields } from './fields/compare-fields.ts'
 import { parseSchema } from './parse-schema.ts'

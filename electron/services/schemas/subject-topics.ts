@@ -2,7 +2,7 @@
 import { type KafkaClient, systemRuntime } from '#broker'
 import { findTopicOfSubject } from '#broker/client/registry/subject-name'
 import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import { MAX_SAMPLED_TOPICS } from '#contract/schemas'
+import { MAX_SAMPLED_TOPICS } from '#contract/services/schemas'
 import { abortAfter } from '../shared/cluster/link.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'

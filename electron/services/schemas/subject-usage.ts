@@ -7,7 +7,7 @@ import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-n
 import { nullIfNotFound } from '#broker/system/http/service-error'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { schemas } from '#contract/schemas'
+import type { schemas } from '#contract/services/schemas'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { type LaggingGroupsOptions, readLaggingGroups } from './lagging-groups.ts'

@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest'
 import { Masker } from '#broker/data/masking/masker'
-import { addDefaultRules, DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
-import { MaskingRules } from '#contract/settings'
+import { MaskingRules } from '#contract/services/settings'
+import {
+  addDefaultRules,
+  DEFAULT_MASKING_RULES,
+  EARLIER_MASKING_RULES,
+} from '#contract/types/default-masking'
 import { createSettingsService } from './settings-service.ts'
 
 const masker = new Masker(MaskingRules.parse(DEFAULT_MASKING_RULES))

@@ -3,7 +3,7 @@
  * where that can happen, and `DESCRIBE` tells the types there without reading a row. Such a text is converted to UTC first.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteStringLiteral } from '#logic/sql/sql-text'
 import { parseQuery } from './query-tree.ts'
 import { applyZonesInReaders, toZonedName } from './reader-zones.ts'
 import { allNodes, listOperands, listResults, type SyntaxNode } from './syntax-tree.ts'

@@ -1,6 +1,6 @@
 /** Guards the columns of JSON files in which DuckDB reads a number as a DOUBLE that has other digits. */
 import type { DuckDBType } from '@duckdb/node-api'
-import { quoteIdentifier } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier } from '#logic/sql/sql-text'
 import { isExactDouble, listDigits, MAX_DECIMAL_DIGITS } from './csv-column.ts'
 import { guardRoundedColumns, type RoundedField } from './guard-rounded-columns.ts'
 import type { ReaderCall, ReaderColumn, ReaderCorrection } from './reader-call.ts'

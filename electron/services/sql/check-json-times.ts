@@ -1,7 +1,7 @@
 /** Chooses another type for a field of JSON files if DuckDB would change its times. It reads `03-04-24` as a day of 2003, and drops nanoseconds. */
 import type { DuckDBType } from '@duckdb/node-api'
 import { approximate } from '#contract/caveat'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import type { ReaderCall, ReaderColumn, ReaderCorrection } from './reader-call.ts'
 
 const NO_ISO_DATE = String.raw`"\d\d?-\d\d?-\d[^"]*"|"(?i:-?inf|-?infinity|epoch)"`

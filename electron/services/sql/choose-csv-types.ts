@@ -3,8 +3,8 @@
  * 007 as 7. Even with `sample_size = -1`, it rounds long numbers, drops nanoseconds and zones, and guesses the order of dates.
  */
 import { approximate, type Caveat } from '#contract/caveat'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import { describeVersions } from '#contract/logic/text/column-spelling'
+import { describeVersions } from '#logic/files/column-spelling'
+import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { CsvColumn } from './csv-column.ts'
 import { restoreExportedText } from './exported-text.ts'
 import type { ReaderCall, ReaderCorrection } from './reader-call.ts'

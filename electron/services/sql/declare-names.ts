@@ -6,7 +6,7 @@
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { advice, type Caveat, mergeCaveats } from '#contract/caveat'
-import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, type SqlSpan } from '#logic/sql/sql-text'
 import { type EditedText, editText } from './edited-text.ts'
 import { hideAddedColumns } from './hide-columns.ts'
 import { isValid } from './is-valid.ts'

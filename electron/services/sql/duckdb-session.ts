@@ -5,7 +5,7 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteStringLiteral } from '#logic/sql/sql-text'
 
 /**
  * DuckDB ignores an interrupt that arrives before a statement starts, so the interrupt is repeated at this interval.

@@ -1,4 +1,4 @@
-import type { SqlSpan } from '#contract/logic/sql/sql-text'
+import type { SqlSpan } from '#logic/sql/sql-text'
 
 /**
  * A rewritten SQL statement. `originalOffset` maps its positions to the original text, so that errors point to what the

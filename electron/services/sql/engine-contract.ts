@@ -5,11 +5,9 @@
 
 import { z } from 'zod'
 import type { ByteForm } from '#broker/data/serde/inner-bytes'
+import type { CsvForm } from '#broker/data/text/csv-text'
 import { type Caveat } from '#contract/caveat'
 import { query, stream } from '#contract/define'
-import type { SqlSpan } from '#contract/logic/sql/sql-text'
-import type { CsvForm } from '#contract/logic/text/csv-text'
-import type { PayloadFormats } from '#contract/payload-formats'
 import type {
   SqlColumn,
   SqlExportFormat,
@@ -21,8 +19,10 @@ import type {
   SqlScope,
   SqlStatement,
   TopicScan,
-} from '#contract/sql'
-import type { Allowance } from '#contract/write-plan'
+} from '#contract/services/sql'
+import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { Allowance } from '#contract/types/write-plan'
+import type { SqlSpan } from '#logic/sql/sql-text'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { ProduceTarget } from '../shared/payloads/produce-target.ts'
 import type { ParsedStatement, ScanRequirements } from './parse-statement.ts'

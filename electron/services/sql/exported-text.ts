@@ -1,5 +1,5 @@
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import { FORMULA_PATTERN } from '#contract/logic/text/csv-text'
+import { FORMULA_PATTERN } from '#broker/data/text/csv-text'
+import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 
 /**
  * Returns the expression that removes the apostrophe that `export-records` puts before a formula in a text column.

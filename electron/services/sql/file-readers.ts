@@ -1,7 +1,7 @@
 /** Checks the calls in which DuckDB reads files and chooses their types, and corrects the calls that would change values. */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import type { Caveat } from '#contract/caveat'
-import { quoteIdentifier } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier } from '#logic/sql/sql-text'
 import { checkJsonValues } from './check-json-values.ts'
 import { checkParquetNumbers } from './check-parquet-numbers.ts'
 import { chooseCsvTypes } from './choose-csv-types.ts'

@@ -1,6 +1,6 @@
 /** Makes a statement fail if it reads numbers that DuckDB has rounded. DuckDB does not evaluate the guard of an unused column. */
 import type { DuckDBType } from '@duckdb/node-api'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import type { ReaderCall, ReaderColumn, ReaderCorrection } from './reader-call.ts'
 import { allNodes, columnPathOf, type SyntaxNode } from './syntax-tree.ts'
 

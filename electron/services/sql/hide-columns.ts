@@ -1,5 +1,5 @@
 /** Keeps the columns of short names out of `*` and of whole rows, so that naming a field never changes what these show. */
-import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, type SqlSpan } from '#logic/sql/sql-text'
 import type { FoundNames } from './name-scopes.ts'
 import type { NodeTokens } from './node-tokens.ts'
 import { countLeading, listExcluded, type Star } from './relations.ts'

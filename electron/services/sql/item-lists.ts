@@ -3,7 +3,7 @@
  * be the first with a list, so the lines keep such a field as it is, and the query that converts them makes the lists.
  */
 import { Kind, type Shape } from '#broker/data/serde/json-text/shape'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { findOrAddField, MAX_TYPED_DEPTH, sqlTypeOf } from './shape.ts'
 
 /** Returns the shape that the columns have. `wrapsSingleValues` marks each field that has become a list. */

@@ -2,7 +2,7 @@
  * DuckDB parses `->` like the arrow of a lambda, which binds less tightly than any operator. Without parentheses, it
  * reads `j->'a'->>'b' = 'x'` as `j -> ('a'->>'b' = 'x')`, and `'x' = j->'a'->>'b'` as `('x' = j) -> 'a'->>'b'`.
  */
-import { type SqlSpan, tokenizeSql } from '#contract/logic/sql/sql-text'
+import { type SqlSpan, tokenizeSql } from '#logic/sql/sql-text'
 import { byteToCharOffset } from './edited-text.ts'
 import { allNodes, argumentsOf, type SyntaxNode } from './syntax-tree.ts'
 

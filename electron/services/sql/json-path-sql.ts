@@ -1,5 +1,5 @@
 /** Follows a path into JSON that a text holds, with the rules of a filter (`value-view.ts`). */
-import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteStringLiteral } from '#logic/sql/sql-text'
 
 const OPENED_STRING = `coalesce(CASE WHEN json_type(j) = 'VARCHAR' THEN TRY_CAST(json_extract_string(j, '$') AS JSON) END, j)`
 

@@ -2,8 +2,8 @@
 
 import { advice, incomplete, selectCaveats } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
-import { resolveMetricDefinition } from '#contract/metric-catalog'
-import type { TopicSummary } from '#contract/topics'
+import type { TopicSummary } from '#contract/services/topics'
+import { resolveMetricDefinition } from '#contract/types/metric-catalog'
 import { toSampledId } from '#contract/values'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { readConfigRows, readGroupOffsetRows, readPartitionRows } from './read-state-rows.ts'

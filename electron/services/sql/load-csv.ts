@@ -6,16 +6,15 @@
 import fs from 'node:fs/promises'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import {
   describeVersions,
   findAmountSpelling,
   findDateSpelling,
   mayHaveSpelling,
   type Spelling,
-} from '#contract/logic/text/column-spelling'
-import { createSecondTableCheck } from '#contract/logic/text/second-table'
-import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#contract/logic/text/table-header'
+} from '#logic/files/column-spelling'
+import { createSecondTableCheck } from '#logic/files/second-table'
+import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#logic/files/table-header'
 import {
   checkRowWidth,
   describeTitleRows,
@@ -24,7 +23,8 @@ import {
   readTable,
   type TableRow,
   type TextTable,
-} from '#contract/logic/text/text-table'
+} from '#logic/files/text-table'
+import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { CsvColumn } from './csv-column.ts'
 import { restoreExportedText } from './exported-text.ts'
 import type { LoadedTable } from './load-topic.ts'

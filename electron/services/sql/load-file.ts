@@ -1,13 +1,13 @@
 /** Turns a CSV or JSON file of the user into a table. */
 
 import fs from 'node:fs/promises'
+import type { Encoding } from '#broker/data/text/text-encoding'
 import { decompress } from '#broker/protocol/compression/codec'
 import { OutputTooLargeError } from '#broker/protocol/compression/malformed'
 import { withSubject } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import type { Encoding } from '#contract/logic/text/text-encoding'
-import { decodeTextFile, lineNumberAt, parseJsonFile } from '#contract/logic/text/text-file'
+import { decodeTextFile, lineNumberAt, parseJsonFile } from '#logic/files/text-file'
+import { quoteStringLiteral } from '#logic/sql/sql-text'
 import type { FileSource } from './engine-contract.ts'
 import { loadCsv } from './load-csv.ts'
 import type { LoadedTable } from './load-topic.ts'

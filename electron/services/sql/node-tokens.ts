@@ -1,4 +1,4 @@
-import { type SqlSpan, tokenizeSql } from '#contract/logic/sql/sql-text'
+import { type SqlSpan, tokenizeSql } from '#logic/sql/sql-text'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 import { allNodes, listOperands, type SyntaxNode } from './syntax-tree.ts'
 

@@ -1,15 +1,15 @@
 /** Parses a statement with DuckDB, and finds the tables and files that it reads. */
 
+import { ENCODINGS, type Encoding } from '#broker/data/text/text-encoding'
 import { AppError } from '#contract/errors'
+import type { SqlStatement } from '#contract/services/sql'
 import {
   findSqlParameters,
   quoteStringLiteral,
   type SqlSpan,
   splitSqlStatements,
   tokenizeSql,
-} from '#contract/logic/sql/sql-text'
-import { ENCODINGS, type Encoding } from '#contract/logic/text/text-encoding'
-import type { SqlStatement } from '#contract/sql'
+} from '#logic/sql/sql-text'
 import { isCastWithoutZone } from './apply-zones.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'

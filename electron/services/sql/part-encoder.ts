@@ -2,7 +2,7 @@
 import { unreachable } from '#broker/base/assert'
 import { isInternalFormat } from '#broker/data/serde/formats/internal-records'
 import { AppError } from '#contract/errors'
-import type { PartEncoding } from '#contract/producing'
+import type { PartEncoding } from '#contract/services/producing'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { openTypes } from '../shared/payloads/payload-encoder.ts'

@@ -5,7 +5,7 @@
 
 import { type KafkaClient, type OffsetRange, planRanges, type RangeStart, systemRuntime } from '#broker'
 import { AppError } from '#contract/errors'
-import type { PayloadFormats } from '#contract/payload-formats'
+import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import type { StoreAddress } from '../shared/fetching/store-channel.ts'
 import { withoutPartitionWait, withPartitionWait } from '../shared/records/await-partitions.ts'

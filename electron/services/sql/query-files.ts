@@ -9,7 +9,7 @@ import { describeError } from '#broker/base/logger'
 import { rename } from '#broker/system/files/held-files'
 import { replaceFile } from '#broker/system/files/replace-file'
 import { AppError } from '#contract/errors'
-import { decodeTextFile } from '#contract/logic/text/text-file'
+import { decodeTextFile } from '#logic/files/text-file'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { DATA_FILE_PATTERN } from './resolve-tables.ts'
 

@@ -1,6 +1,6 @@
 /** Converts between the text of a query and DuckDB's syntax tree. */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteStringLiteral } from '#logic/sql/sql-text'
 import { readSerializedSql, type SerializedSql } from './syntax-tree.ts'
 
 export async function parseQuery(connection: DuckDBConnection, query: string): Promise<SerializedSql> {

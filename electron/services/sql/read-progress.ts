@@ -1,9 +1,9 @@
 /** Follows the read of a topic for a statement. It reports the progress, and ends a read that would take too long. */
 import { type BatchHeader, type OffsetRange, systemRuntime } from '#broker'
 import { countOf } from '#broker/base/count-of'
+import { formatDuration } from '#broker/data/text/format-duration'
 import { refusal } from '#contract/errors'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { NEWEST_RECORD_COUNT, type SqlProgress } from '#contract/sql'
+import { NEWEST_RECORD_COUNT, type SqlProgress } from '#contract/services/sql'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import type { SnapshotMark } from './snapshot-store.ts'
 

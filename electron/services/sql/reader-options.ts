@@ -1,5 +1,5 @@
 /** Gives DuckDB's readers of files the options without which they return wrong values. */
-import { quoteStringLiteral, type SqlSpan, tokenizeSql } from '#contract/logic/sql/sql-text'
+import { quoteStringLiteral, type SqlSpan, tokenizeSql } from '#logic/sql/sql-text'
 import { byteToCharOffset } from './edited-text.ts'
 import { allNodes, argumentsOf, optionNameOf, type SyntaxNode } from './syntax-tree.ts'
 

@@ -3,7 +3,7 @@
  * for the type with a zone instead, and their result is converted to the type that the statement names.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { quoteIdentifier } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier } from '#logic/sql/sql-text'
 import { parseQuery, printQuery } from './query-tree.ts'
 import { allNodes, argumentsOf, optionNameOf, type SyntaxNode } from './syntax-tree.ts'
 import { replaceNodes } from './tree-edits.ts'

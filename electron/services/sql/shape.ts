@@ -9,7 +9,7 @@ import {
   widenPrecision,
 } from '#broker/data/serde/json-text/shape'
 import { advice, type Caveat } from '#contract/caveat'
-import { quoteIdentifier } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier } from '#logic/sql/sql-text'
 
 export const TIME_KINDS = Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
 const TEXT_KINDS = Kind.text | TIME_KINDS

@@ -2,12 +2,12 @@
 
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
+import { findNearestName } from '#broker/data/text/nearest-name'
+import { asSentence } from '#broker/data/text/sentence'
 import { type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { quoteIdentifier, tokenizeSql } from '#contract/logic/sql/sql-text'
-import { findNearestName } from '#contract/logic/text/nearest-name'
+import { quoteIdentifier, tokenizeSql } from '#logic/sql/sql-text'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 import type { SyntaxNode } from './syntax-tree.ts'
 

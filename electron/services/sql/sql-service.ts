@@ -14,8 +14,7 @@ import { approximate, type Caveat, mergeCaveats, withSubject } from '#contract/c
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
-import type { PayloadFormats } from '#contract/payload-formats'
-import type { MaskingRules } from '#contract/settings'
+import type { MaskingRules } from '#contract/services/settings'
 import {
   MAX_RESULT_ROWS,
   type SqlProgress,
@@ -25,9 +24,10 @@ import {
   type SqlScope,
   SqlStatement,
   type TopicScan,
-} from '#contract/sql'
+} from '#contract/services/sql'
+import type { PayloadFormats } from '#contract/types/payload-formats'
+import { withPartitioner } from '#contract/types/write-plan'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
-import { withPartitioner } from '#contract/write-plan'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { Outage } from '../shared/cluster/outage.ts'

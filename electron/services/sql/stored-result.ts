@@ -6,13 +6,8 @@ import type { DuckDBConnection } from '@duckdb/node-api'
 import { MIB } from '#broker/base/units'
 import { streamTexts, writeLargeParquetSql } from '#broker/system/files/parquet'
 import { AppError } from '#contract/errors'
-import {
-  classifySqlType,
-  createCsvFormatter,
-  formatValueAsJson,
-  quoteIdentifier,
-} from '#contract/logic/sql/sql-text'
-import type { SqlColumn, SqlRow } from '#contract/sql'
+import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import { classifySqlType, createCsvFormatter, formatValueAsJson, quoteIdentifier } from '#logic/sql/sql-text'
 import { DuckDbSession } from './duckdb-session.ts'
 import type { ExportCall, StoredResult } from './engine-contract.ts'
 

@@ -4,7 +4,7 @@
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { Kind, NUMBER_KINDS, type Shape } from '#broker/data/serde/json-text/shape'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 import type { LoadedTable } from './load-topic.ts'
 import { followPath, ITEM, lastNameOf, listTextPaths, type Origin } from './origin-paths.ts'

@@ -3,7 +3,7 @@
  * statement has its short names declared, so the rules of scope are those of flat tables.
  */
 import { emptyShape, Kind, type Shape } from '#broker/data/serde/json-text/shape'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import type { LoadedTable } from './load-topic.ts'
 import {
   followPath,

@@ -13,7 +13,7 @@ import {
   type TypedField,
 } from '#broker/data/paths/wrappers'
 import { emptyShape, Kind, type Shape } from '#broker/data/serde/json-text/shape'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { readJsonListSql, readJsonPathSql } from './json-path-sql.ts'
 import { commonTypeOf, sqlTypeOf } from './shape.ts'
 

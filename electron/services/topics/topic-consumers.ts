@@ -3,7 +3,7 @@
 import type { Clock } from '#broker/base/clock'
 import { type Caveat } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
-import { MAX_CONSUMER_GROUPS, type TopicConsumer } from '#contract/topics'
+import { MAX_CONSUMER_GROUPS, type TopicConsumer } from '#contract/services/topics'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { countOfList } from '#contract/figure'
-import { sumLags, UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
+import { sumLags, UNKNOWN_LAG_REASON } from '#logic/health/lag'
 import { highestLagPerTopic } from './topic-lags.ts'
 
 describe('highestLagPerTopic', () => {

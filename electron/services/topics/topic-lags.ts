@@ -3,7 +3,7 @@
 import type { Clock } from '#broker/base/clock'
 import { type Caveat, explainCaveats } from '#contract/caveat'
 import { numberOf, withDoubt } from '#contract/figure'
-import type { TopicLag } from '#contract/topics'
+import type { TopicLag } from '#contract/services/topics'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'

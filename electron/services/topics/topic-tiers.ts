@@ -1,7 +1,7 @@
 import type { KafkaClient } from '#broker'
 import { EARLIEST_LOCAL_TIMESTAMP, LATEST_TIERED_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { type Caveat } from '#contract/caveat'
-import type { PartitionTiers } from '#contract/topics'
+import type { PartitionTiers } from '#contract/services/topics'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import { describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'

@@ -7,7 +7,6 @@ import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { ConnectionId } from '#contract/values'
 import {
   isSameStar,
   isSameViewName,
@@ -16,7 +15,8 @@ import {
   type SavedView,
   type Star,
   ViewsAndStars,
-} from '#contract/views'
+} from '#contract/services/views'
+import { ConnectionId } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 
 const StoredViews = z.record(z.string(), ViewsAndStars)

@@ -1,9 +1,9 @@
 /** Compares Loupe's answers with the truth of a scenario. */
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
-import type { GroupStats } from '#contract/history'
-import { BEHIND_SECONDS } from '#contract/logic/health/lag'
-import type { PartitionVerdict, VerdictKind } from '#contract/verdict'
+import type { GroupStats } from '#contract/services/history'
+import type { PartitionVerdict, VerdictKind } from '#contract/types/verdict'
+import { BEHIND_SECONDS } from '#logic/health/lag'
 import type { Scenario } from './scenario.ts'
 import type { SimulatedGroup } from './simulated-group.ts'
 import type { SimulatedLog } from './simulated-log.ts'

@@ -1,5 +1,5 @@
 /** Sums up the judges of many seeds. */
-import { VERDICT_LABELS, VerdictKind } from '#contract/verdict'
+import { VERDICT_LABELS, VerdictKind } from '#contract/types/verdict'
 import { FAULTS, type Judge } from './judge.ts'
 import { TRUTHS } from './truth.ts'
 

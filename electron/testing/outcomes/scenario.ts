@@ -1,9 +1,9 @@
 /** What the proof of outcomes knows about one mutation, and the ways to make it as the UI and the command do. */
 import type { AppClient } from '#contract'
-import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { toReviewedChange } from '#contract/logic/changes/change-batches'
+import type { ClusterChange } from '#contract/services/changes'
 import type { ConnectionId } from '#contract/values'
+import { toReviewedChange } from '#logic/changes/change-batches'
 import type { Area, Facts, Witness } from './witness.ts'
 
 /** What Loupe has told the user. */

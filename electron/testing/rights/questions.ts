@@ -2,8 +2,8 @@
 
 import { describeError } from '#broker/base/logger'
 import { contract } from '#contract'
-import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import type { ClusterChange } from '#contract/services/changes'
 import type { ConnectionId } from '#contract/values'
 import type { Backend } from '../../cli/call.ts'
 import { READ_TOOLS } from '../../cli/mcp/read-tools.ts'

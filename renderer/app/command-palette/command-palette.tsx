@@ -1,7 +1,7 @@
 import { Modal } from '@mantine/core'
 import { useIsFetching } from '@tanstack/react-query'
 import { useEffect, useId, useRef } from 'react'
-import { MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
+import { MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { PaletteOption } from './palette-option.tsx'
 import { usePalette } from './use-palette.ts'

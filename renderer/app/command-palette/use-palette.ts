@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useMemo, useState } from 'react'
-import { isLink } from '#contract/logic/app-links'
+import { isLink } from '#logic/app-links'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { requestTrace } from '../../domain/records/request-trace.ts'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { formatInteger } from '#broker/data/text/format-number'
 import {
   ACL_WILDCARD,
   aclText,
@@ -7,8 +8,7 @@ import {
   type MatrixRow,
   type OperationDecision,
   toKafkaCliName,
-} from '#contract/acls'
-import { formatInteger } from '#contract/logic/text/format-number'
+} from '#contract/services/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'

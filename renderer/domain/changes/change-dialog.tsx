@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import { type ClusterChange, getConfirmationText, isPermanentDeletion } from '#contract/changes'
-import { toStagedChange } from '#contract/logic/changes/change-batches'
+import { type ClusterChange, getConfirmationText, isPermanentDeletion } from '#contract/services/changes'
+import { toStagedChange } from '#logic/changes/change-batches'
 import type { FormName } from '../../ui/actions/form-names.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { useConnection } from '../connection/connection-context.tsx'

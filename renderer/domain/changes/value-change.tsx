@@ -1,6 +1,6 @@
-import type { ChangePreview } from '#contract/changes'
-import { readableConfigValue } from '#contract/logic/changes/config-units'
-import { formatInteger } from '#contract/logic/text/format-number'
+import { formatInteger } from '#broker/data/text/format-number'
+import type { ChangePreview } from '#contract/services/changes'
+import { readableConfigValue } from '#logic/changes/config-units'
 import './change-preview.css'
 
 export interface ValueChangeProps {

@@ -3,9 +3,9 @@
  * each broker process.
  */
 
-import type { Broker } from '#contract/brokers'
-import type { LocalNode } from '#contract/local-cluster'
-import { labelSilence } from '#contract/logic/health/broker-problems'
+import type { Broker } from '#contract/services/brokers'
+import type { LocalNode } from '#contract/services/local-cluster'
+import { labelSilence } from '#logic/health/broker-problems'
 import type { StateTone } from '../../ui/badge.tsx'
 
 export interface BrokerStatus {

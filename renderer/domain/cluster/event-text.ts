@@ -1,5 +1,5 @@
-import type { ClusterEventDetail } from '#contract/cluster-map'
-import { formatDuration } from '#contract/logic/text/format-duration'
+import { formatDuration } from '#broker/data/text/format-duration'
+import type { ClusterEventDetail } from '#contract/types/cluster-map'
 import type { StateTone } from '../../ui/badge.tsx'
 
 export type EventCategory = 'leaders' | 'replicas' | 'brokers'

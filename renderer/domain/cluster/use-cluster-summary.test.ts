@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Broker, ClusterSummary } from '#contract/brokers'
-import { markDownBrokers } from '#contract/logic/health/down-nodes'
+import type { Broker, ClusterSummary } from '#contract/services/brokers'
+import { markDownBrokers } from '#logic/health/down-nodes'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 
 const broker = (id: number, isFenced = false): Broker => ({

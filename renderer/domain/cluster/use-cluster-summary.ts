@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { downControllersIfQuorumLost, markDownBrokers } from '#contract/logic/health/down-nodes'
+import { downControllersIfQuorumLost, markDownBrokers } from '#logic/health/down-nodes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from '../connection/connection-context.tsx'
 import { useLocalCluster } from '../local-cluster/local-cluster-context.tsx'

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import type { ConfigEntry } from '#contract/brokers'
-import { matchesFilter } from '#contract/logic/text/list-filter'
+import { matchesFilter } from '#broker/data/text/list-filter'
+import type { ConfigEntry } from '#contract/services/brokers'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { conversionHint, readableConfigValue, toRawConfigValue } from '#contract/logic/changes/config-units'
+import { conversionHint, readableConfigValue, toRawConfigValue } from '#logic/changes/config-units'
 import { configCategory } from './config-text.ts'
 
 describe('readableConfigValue', () => {

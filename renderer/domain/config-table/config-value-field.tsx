@@ -1,4 +1,4 @@
-import { conversionHint, readConfigValue } from '#contract/logic/changes/config-units'
+import { conversionHint, readConfigValue } from '#logic/changes/config-units'
 import { TextField, type TextFieldProps } from '../../ui/text-field.tsx'
 
 export interface ConfigValueFieldProps extends TextFieldProps {

@@ -1,4 +1,4 @@
-import type { ConnectionProfile } from '#contract/connections'
+import type { ConnectionProfile } from '#contract/services/connections'
 import { createStore } from '../../lib/create-store.ts'
 
 /**

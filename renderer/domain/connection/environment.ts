@@ -1,4 +1,9 @@
-import type { ConnectionProfile, ConnectionState, Environment, GuardMode } from '#contract/connections'
+import type {
+  ConnectionProfile,
+  ConnectionState,
+  Environment,
+  GuardMode,
+} from '#contract/services/connections'
 import type { StateTone } from '../../ui/badge.tsx'
 
 /** The colour of a connection. */

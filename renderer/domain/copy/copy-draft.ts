@@ -1,10 +1,17 @@
 /** The form of the Copy records page, and how other pages open it filled in. Each draft has its own tab. */
 import { useCallback } from 'react'
 import { z } from 'zod'
-import { CopySpec, CopySpeed, FileSource, FileTarget, SelectedRecord, TopicTarget } from '#contract/copy'
-import { Condition } from '#contract/logic/filter/condition'
-import { Range, WHOLE_LOG } from '#contract/logic/records/range'
+import {
+  CopySpec,
+  CopySpeed,
+  FileSource,
+  FileTarget,
+  SelectedRecord,
+  TopicTarget,
+} from '#contract/services/copy'
 import { ConnectionId } from '#contract/values'
+import { Condition } from '#logic/filter/condition'
+import { Range, WHOLE_LOG } from '#logic/records/range'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { writePageState } from '../../navigation/page-state.ts'
 import { linkTo, type PageRoute } from '../../navigation/routes.ts'

@@ -1,6 +1,6 @@
+import { formatBytes } from '#broker/data/text/format-bytes'
 import { AppError } from '#contract/errors'
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import { decodeTextFile } from '#contract/logic/text/text-file'
+import { decodeTextFile } from '#logic/files/text-file'
 
 const MAX_FILE_BYTES = 4 * 1024 * 1024
 

@@ -1,5 +1,5 @@
+import { formatDuration } from '#broker/data/text/format-duration'
 import { exactFigure, type Figure, isZero } from '#contract/figure'
-import { formatDuration } from '#contract/logic/text/format-duration'
 import { FigureValue } from '../values/figure-value.tsx'
 import { MissingValue, roundForCsv } from '../values/values.tsx'
 

@@ -1,5 +1,5 @@
-import { capitalize } from '#contract/logic/health/forecast-text'
-import { type GroupVerdict, VERDICT_LABELS, type VerdictKind } from '#contract/verdict'
+import { type GroupVerdict, VERDICT_LABELS, type VerdictKind } from '#contract/types/verdict'
+import { capitalize } from '#logic/health/forecast-text'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { MissingValue } from '../values/values.tsx'
 

@@ -1,5 +1,5 @@
-import type { LagForecast } from '#contract/history'
-import { formatRoughDuration, NO_ESTIMATE_REASONS } from '#contract/logic/health/forecast-text'
+import type { LagForecast } from '#contract/services/history'
+import { formatRoughDuration, NO_ESTIMATE_REASONS } from '#logic/health/forecast-text'
 import { MissingValue } from '../values/values.tsx'
 
 /** A table cell with the time until a group has caught up. `forecast` is undefined before the first sample. */

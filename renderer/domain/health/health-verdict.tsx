@@ -1,12 +1,12 @@
 import { useContext } from 'react'
+import { plural } from '#broker/data/text/format-number'
 import { explainCaveats, listMessages } from '#contract/caveat'
 import {
   type ClusterFacts,
   countLeaderless,
   describePartitionHealth,
   findAttentionItems,
-} from '#contract/logic/health/attention'
-import { plural } from '#contract/logic/text/format-number'
+} from '#logic/health/attention'
 import { StateDot } from '../../ui/badge.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { OutageContext, StaleContext } from '../../ui/stale-context.ts'

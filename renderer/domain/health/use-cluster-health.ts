@@ -2,9 +2,9 @@
 
 import { useQuery } from '@tanstack/react-query'
 import { incomplete } from '#contract/caveat'
-import { findUnknownDelays, type HealthFacts } from '#contract/logic/health/attention'
-import type { AlertListing } from '#contract/metrics'
+import type { AlertListing } from '#contract/services/metrics'
 import { isLocalId } from '#contract/values'
+import { findUnknownDelays, type HealthFacts } from '#logic/health/attention'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useClusterSummary } from '../cluster/use-cluster-summary.ts'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { capitalize } from '#contract/logic/health/forecast-text'
+import { capitalize } from '#logic/health/forecast-text'
 import type { PaletteTarget } from '../../navigation/feature.ts'
 import { getDestinationLink } from './destination-link.ts'
 import { useServiceHealth } from './use-cluster-health.ts'

@@ -4,8 +4,8 @@
  */
 import { defaultParseSearch, defaultStringifySearch } from '@tanstack/react-router'
 import { z } from 'zod'
-import { LINK_SCHEME, MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
-import type { RecordPreview } from '#contract/messages'
+import type { RecordPreview } from '#contract/services/messages'
+import { LINK_SCHEME, MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { linkTo, type PageSearch, type Target } from '../../navigation/routes.ts'
 import { splitTopics } from '../../navigation/topic-set.ts'
 import type { TracedValue } from '../records/request-trace.ts'

@@ -1,9 +1,9 @@
 /** Copy link, for a tab or a record. It also works for a tab that is not in front, so it reads the state of the page. */
 import { useCallback, useEffect } from 'react'
-import { MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
-import type { RecordPreview } from '#contract/messages'
-import type { PayloadFormats } from '#contract/payload-formats'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import type { RecordPreview } from '#contract/services/messages'
+import type { PayloadFormats } from '#contract/types/payload-formats'
+import { MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { copyText } from '../../lib/clipboard.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { nowMs } from '../../lib/now.ts'

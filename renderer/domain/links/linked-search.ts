@@ -1,22 +1,18 @@
 /** What a link says about the Messages tab. It has no place for JavaScript, a decoder, or a search without a limit. */
-import { findStartText, isWholeDay, parseComparedTime } from '#contract/logic/filter/compared-time'
-import {
-  alternativesOf,
-  type Comparison,
-  comparesTimes,
-  conditionText,
-} from '#contract/logic/filter/condition'
-import { formatPinnedTime } from '#contract/logic/filter/pinned-time'
-import { parseDay, parseTimeValue } from '#contract/logic/filter/time-value'
-import { readFieldCell } from '#contract/logic/records/cells'
-import { WHOLE_LOG } from '#contract/logic/records/range'
-import { toSavedSearch } from '#contract/logic/records/view-file'
-import { parseDurationValue } from '#contract/logic/time/parse-duration'
-import { parseEndTime, parsePastTime, parseTime, type TimeContext } from '#contract/logic/time/parse-time'
-import { parseEpoch, parseRecordTime } from '#contract/logic/time/record-time'
-import type { RecordPreview } from '#contract/messages'
-import { FormatName, type PayloadFormats } from '#contract/payload-formats'
-import { DEFAULT_VIEW, MessagesView } from '#contract/views'
+
+import { parseDurationValue } from '#broker/data/time/parse-duration'
+import { parseEpoch, parseRecordTime } from '#broker/data/time/record-time'
+import type { RecordPreview } from '#contract/services/messages'
+import { DEFAULT_VIEW, MessagesView } from '#contract/services/views'
+import { FormatName, type PayloadFormats } from '#contract/types/payload-formats'
+import { findStartText, isWholeDay, parseComparedTime } from '#logic/filter/compared-time'
+import { alternativesOf, type Comparison, comparesTimes, conditionText } from '#logic/filter/condition'
+import { parseEndTime, parsePastTime, parseTime, type TimeContext } from '#logic/filter/parse-time'
+import { formatPinnedTime } from '#logic/filter/pinned-time'
+import { parseDay, parseTimeValue } from '#logic/filter/time-value'
+import { readFieldCell } from '#logic/records/cells'
+import { WHOLE_LOG } from '#logic/records/range'
+import { toSavedSearch } from '#logic/records/view-file'
 import type { PageSearch } from '../../navigation/routes.ts'
 import { LinkedFormats } from '../records/messages-state.ts'
 

@@ -1,7 +1,7 @@
 import type { AppReader } from '#contract'
 import { AppError } from '#contract/errors'
-import type { RecordPreview } from '#contract/messages'
-import type { PayloadFormats } from '#contract/payload-formats'
+import type { RecordPreview } from '#contract/services/messages'
+import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import type { LinkedRecord } from './app-link.ts'
 

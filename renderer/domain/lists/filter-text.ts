@@ -5,8 +5,8 @@
  */
 
 import { formatNames } from '#broker/data/text/format-names'
-import { matchesFilter } from '#contract/logic/text/list-filter'
-import { readNumber, readSize } from '#contract/logic/text/read-amount'
+import { matchesFilter } from '#broker/data/text/list-filter'
+import { readNumber, readSize } from '#broker/data/text/read-amount'
 
 /**
  * The result of parsing one filter token (a word, keyword or operator): a row predicate or an error message. An

@@ -1,4 +1,4 @@
-import { formatInteger } from '#contract/logic/text/format-number'
+import { formatInteger } from '#broker/data/text/format-number'
 import { groupByPrefix } from '../../lib/name-prefixes.ts'
 import type { TreeRow } from './name-tree.tsx'
 

@@ -3,9 +3,9 @@
  * partition. Also the notice that the machine is busy.
  */
 
-import type { BrokerRemoval, LocalClusterStatus } from '#contract/local-cluster'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { plural } from '#contract/logic/text/format-number'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { plural } from '#broker/data/text/format-number'
+import type { BrokerRemoval, LocalClusterStatus } from '#contract/services/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { nowMs } from '../../lib/now.ts'

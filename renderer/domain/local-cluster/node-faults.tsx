@@ -3,8 +3,12 @@
  */
 
 import { type ReactNode, useState } from 'react'
-import { type LocalClusterStatus, type LocalNode, MAX_DISK_LATENCY_MS } from '#contract/local-cluster'
-import { votersOf } from '#contract/logic/health/down-nodes'
+import {
+  type LocalClusterStatus,
+  type LocalNode,
+  MAX_DISK_LATENCY_MS,
+} from '#contract/services/local-cluster'
+import { votersOf } from '#logic/health/down-nodes'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'

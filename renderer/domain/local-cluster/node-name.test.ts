@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { LocalNode } from '#contract/local-cluster'
-import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
+import type { LocalNode } from '#contract/services/local-cluster'
+import { downControllersIfQuorumLost } from '#logic/health/down-nodes'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 
 describe('downControllersIfQuorumLost', () => {

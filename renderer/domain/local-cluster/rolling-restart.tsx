@@ -2,9 +2,9 @@
 
 import { type ReactNode } from 'react'
 import { z } from 'zod'
-import type { LocalClusterStatus, RollingRestart } from '#contract/local-cluster'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { plural } from '#contract/logic/text/format-number'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { plural } from '#broker/data/text/format-number'
+import type { LocalClusterStatus, RollingRestart } from '#contract/services/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { nowMs } from '../../lib/now.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'

@@ -2,7 +2,7 @@
  * Returns code examples that connect to a secured local cluster. The examples read the password from the environment
  * variable `KAFKA_PASSWORD`.
  */
-import { formatShellCommand, kcatSecurityOptions } from '#contract/logic/shell/shell-command'
+import { formatShellCommand, kcatSecurityOptions } from '#logic/shell/shell-command'
 import type { SnippetLanguage } from './snippets.ts'
 
 export function securedSnippets(servers: string, folder: string): Readonly<Record<SnippetLanguage, string>> {

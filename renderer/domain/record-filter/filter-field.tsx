@@ -14,9 +14,9 @@ import {
   conditionText,
   isTextSearch,
   targetText,
-} from '#contract/logic/filter/condition'
-import { convertCondition, pinTime, type TimeConversion, unpinTime } from '#contract/logic/filter/pinned-time'
-import type { FieldSamples } from '#contract/logic/records/field-samples'
+} from '#logic/filter/condition'
+import { convertCondition, pinTime, type TimeConversion, unpinTime } from '#logic/filter/pinned-time'
+import type { FieldSamples } from '#logic/records/field-samples'
 import { cx } from '../../lib/cx.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Tooltip } from '../../ui/tooltip.tsx'

@@ -1,11 +1,11 @@
 /** Enter searches for what was typed, and a chosen suggestion finds the records that it has counted. */
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { type Condition, conditionText, toRecordFilter } from '#contract/logic/filter/condition'
-import { compileFieldPredicate } from '#contract/logic/filter/field-path'
-import { parseFilterText } from '#contract/logic/filter/parse-expression'
-import { convertCondition, pinTime } from '#contract/logic/filter/pinned-time'
-import { sampleFields } from '#contract/logic/records/field-samples'
+import { type Condition, conditionText, toRecordFilter } from '#logic/filter/condition'
+import { compileFieldPredicate } from '#logic/filter/field-path'
+import { parseFilterText } from '#logic/filter/parse-expression'
+import { convertCondition, pinTime } from '#logic/filter/pinned-time'
+import { sampleFields } from '#logic/records/field-samples'
 import { createSuggestionGroups } from './suggestions.ts'
 
 const timeZone = 'Asia/Kolkata'

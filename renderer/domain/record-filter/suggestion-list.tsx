@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
-import { comparisonText, targetText } from '#contract/logic/filter/condition'
-import { formatPercent } from '#contract/logic/text/format-number'
+import { formatPercent } from '#broker/data/text/format-number'
+import { comparisonText, targetText } from '#logic/filter/condition'
 import { cx } from '../../lib/cx.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { RatioBar } from '../../ui/progress.tsx'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { conditionText } from '#contract/logic/filter/condition'
-import { findNearestField, sampleFields } from '#contract/logic/records/field-samples'
-import type { RecordPreview } from '#contract/messages'
+import type { RecordPreview } from '#contract/services/messages'
+import { conditionText } from '#logic/filter/condition'
+import { findNearestField, sampleFields } from '#logic/records/field-samples'
 import { createSuggestionGroups, type Suggestion } from './suggestions.ts'
 
 const recordWithValue = (value: string) => ({ value: { kind: 'json', text: value } }) as RecordPreview // `sampleFields` reads only the value

@@ -12,11 +12,11 @@ import {
   pathText,
   targetText,
   toRecordFilter,
-} from '#contract/logic/filter/condition'
-import { compileFieldPredicate } from '#contract/logic/filter/field-path'
-import { parseExpression, toTextSearch, withTypedText } from '#contract/logic/filter/parse-expression'
-import type { FieldSample, FieldSamples } from '#contract/logic/records/field-samples'
-import type { TimeContext } from '#contract/logic/time/parse-time'
+} from '#logic/filter/condition'
+import { compileFieldPredicate } from '#logic/filter/field-path'
+import { parseExpression, toTextSearch, withTypedText } from '#logic/filter/parse-expression'
+import type { TimeContext } from '#logic/filter/parse-time'
+import type { FieldSample, FieldSamples } from '#logic/records/field-samples'
 
 /** Whether a search reads only the newest records or the whole selected offset range. */
 export type SearchScope = 'newest' | 'all'

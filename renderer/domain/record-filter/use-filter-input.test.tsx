@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { sampleFields } from '#contract/logic/records/field-samples'
+import { sampleFields } from '#logic/records/field-samples'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { useFilterInput } from './use-filter-input.ts'
 

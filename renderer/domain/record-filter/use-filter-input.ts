@@ -4,9 +4,9 @@
  */
 import { type KeyboardEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
-import { type Condition, conditionText, parseCondition } from '#contract/logic/filter/condition'
-import { type FieldSamples, NO_SAMPLES } from '#contract/logic/records/field-samples'
-import type { TimeContext } from '#contract/logic/time/parse-time'
+import { type Condition, conditionText, parseCondition } from '#logic/filter/condition'
+import type { TimeContext } from '#logic/filter/parse-time'
+import { type FieldSamples, NO_SAMPLES } from '#logic/records/field-samples'
 import { usePageState } from '../../navigation/page-state.ts'
 import {
   createSuggestionGroups,

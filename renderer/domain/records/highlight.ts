@@ -1,7 +1,8 @@
 /** Finds the filter matches to highlight in record keys and values. */
-import { alternativesOf, type Condition } from '#contract/logic/filter/condition'
-import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'
-import type { RecordMatch } from '#contract/messages'
+
+import type { RecordMatch } from '#contract/services/messages'
+import { alternativesOf, type Condition } from '#logic/filter/condition'
+import { findMatches, type Match, toSearchSource } from '#logic/records/text-matches'
 
 /** Maximum number of highlighted matches in one text. */
 const MAX_MATCHES = 50

@@ -8,9 +8,9 @@ import {
   readJsonScalar,
 } from '#broker/data/paths/json-outline'
 import { listChildren } from '#broker/data/paths/wrappers'
-import { formatAsHex } from '#contract/logic/records/hex-text'
-import type { Match } from '#contract/logic/records/text-matches'
-import { formatInteger } from '#contract/logic/text/format-number'
+import { formatInteger } from '#broker/data/text/format-number'
+import { formatAsHex } from '#logic/records/hex-text'
+import type { Match } from '#logic/records/text-matches'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { MarkedText, type Marks, NO_MARKS } from './view/marked-text.tsx'
 import './json-tree.css'

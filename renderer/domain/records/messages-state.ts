@@ -1,8 +1,8 @@
 /** The page state of the Messages tab that Copy link also reads. */
 import { z } from 'zod'
-import { MAX_SCAN_TOPICS, type RecordPreview } from '#contract/messages'
-import { FormatName, PayloadFormats } from '#contract/payload-formats'
-import { DEFAULT_VIEW, MessagesView, RecordLayout } from '#contract/views'
+import { MAX_SCAN_TOPICS, type RecordPreview } from '#contract/services/messages'
+import { DEFAULT_VIEW, MessagesView, RecordLayout } from '#contract/services/views'
+import { FormatName, PayloadFormats } from '#contract/types/payload-formats'
 
 /** The filter and the range. */
 export const VIEW_STATE = {

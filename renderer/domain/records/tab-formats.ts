@@ -1,8 +1,8 @@
 /** The formats of topics that are read together. Those of a link belong to its tab, so that opening it changes no topic. */
 import { useMemo } from 'react'
 import type { z } from 'zod'
-import type { RecordPreview } from '#contract/messages'
-import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
+import type { RecordPreview } from '#contract/services/messages'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
 import { usePageState } from '../../navigation/page-state.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import { type LinkedFormats, TAB_FORMATS_STATE } from './messages-state.ts'

@@ -1,8 +1,13 @@
 /** What the user has chosen in "Reproduce locally", and the spec and the command that it stands for. */
-import { type CopyPlace, DEFAULT_RANGE, type ExactCopySpec, type MaskingChoices } from '#contract/exact-copy'
-import { formatPlace } from '#contract/logic/copies/describe-copy'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
-import { parseEndTime, parsePastTime, type TimeContext } from '#contract/logic/time/parse-time'
+import {
+  type CopyPlace,
+  DEFAULT_RANGE,
+  type ExactCopySpec,
+  type MaskingChoices,
+} from '#contract/services/exact-copy'
+import { formatPlace } from '#logic/copies/describe-copy'
+import { parseEndTime, parsePastTime, type TimeContext } from '#logic/filter/parse-time'
+import { formatShellCommand } from '#logic/shell/shell-command'
 
 /** Where the dialog was opened. */
 export interface ReproduceRequest {

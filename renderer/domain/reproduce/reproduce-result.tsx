@@ -1,6 +1,6 @@
 import { skipToken, useQuery, useQueryClient } from '@tanstack/react-query'
-import type { Job } from '#contract/jobs'
-import { formatInteger } from '#contract/logic/text/format-number'
+import { formatInteger } from '#broker/data/text/format-number'
+import type { Job } from '#contract/services/jobs'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'

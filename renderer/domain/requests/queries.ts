@@ -5,9 +5,9 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { AppReader } from '#contract'
 import { AppError } from '#contract/errors'
-import { computeDetailMs } from '#contract/logic/connections/refresh-pace'
-import type { TopicDetail } from '#contract/topics'
+import type { TopicDetail } from '#contract/services/topics'
 import { type ConnectionId, isLocalId } from '#contract/values'
+import { computeDetailMs } from '#logic/connections/refresh-pace'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { nowMs } from '../../lib/now.ts'
 

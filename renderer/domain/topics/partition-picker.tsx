@@ -1,6 +1,6 @@
 import { ChevronDown, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { formatPartitions, parsePartitions } from '#contract/logic/records/partition-text'
+import { formatPartitions, parsePartitions } from '#logic/records/partition-text'
 import { IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { TextField } from '../../ui/text-field.tsx'

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
+import { MAX_WRITTEN_TOPICS, type Written } from '#contract/types/written'
 import { isLocalId } from '#contract/values'
-import { MAX_WRITTEN_TOPICS, type Written } from '#contract/written'
 import { useClient } from '../../bridge/client-context.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'

@@ -1,5 +1,5 @@
+import { formatInteger, plural } from '#broker/data/text/format-number'
 import { type Figure } from '#contract/figure'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { formatDateTime, type TimeZone } from '../../lib/format-time.ts'
 import { BAR_PITCH, BASELINE_Y, recordBarsPath } from '../../ui/charts/bars-path.ts'
 import { useSettings } from '../app-state/settings-context.tsx'

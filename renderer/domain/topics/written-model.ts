@@ -1,6 +1,6 @@
 /** Turns the hourly counts of topics into the bars of one topic or group. */
 import { type Figure, numberOf } from '#contract/figure'
-import type { Written } from '#contract/written'
+import type { Written } from '#contract/types/written'
 
 /** The bars of a group cover at most this many of its topics. */
 const MAX_TOPICS_PER_GROUP = 8

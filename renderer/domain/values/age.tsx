@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { formatAgo } from '#contract/logic/text/format-duration'
+import { formatAgo } from '#broker/data/text/format-duration'
 import { nowMs } from '../../lib/now.ts'
 
 const UPDATE_INTERVAL_MS = 1_000

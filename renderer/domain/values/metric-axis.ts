@@ -1,4 +1,4 @@
-import type { MetricUnit } from '#contract/metric-catalog'
+import type { MetricUnit } from '#contract/types/metric-catalog'
 import { roundUpAxisMax } from '../../ui/charts/axis.ts'
 
 /** Returns the upper bound of the value axis: the next round number at or above `maximum`, in the displayed unit. */

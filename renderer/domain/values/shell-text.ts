@@ -1,4 +1,4 @@
-import { toPowerShell } from '#contract/logic/shell/powershell-command'
+import { toPowerShell } from '#logic/shell/powershell-command'
 
 /** Returns a command for the usual shell of this system, for the clipboard. */
 export function forOwnShell(command: string): string {

@@ -1,8 +1,8 @@
 /** Components for formatted values. Each shows a short text, with the exact value in a tooltip. */
 
-import { formatBytes, formatRate } from '#contract/logic/text/format-bytes'
-import { formatAgo, formatDuration } from '#contract/logic/text/format-duration'
-import { formatInteger } from '#contract/logic/text/format-number'
+import { formatBytes, formatRate } from '#broker/data/text/format-bytes'
+import { formatAgo, formatDuration } from '#broker/data/text/format-duration'
+import { formatInteger } from '#broker/data/text/format-number'
 import { formatDate, formatDateTime, formatIso, formatTimeOfDay } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { guessTimeUnit, type ProbableTime, type RecordTime } from '../../lib/record-time.ts'

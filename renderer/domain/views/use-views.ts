@@ -2,8 +2,8 @@
 
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
+import { isSameStar, type Star, type ViewsAndStars } from '#contract/services/views'
 import type { ConnectionId } from '#contract/values'
-import { isSameStar, type Star, type ViewsAndStars } from '#contract/views'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { asText } from '../../lib/local-store.ts'

@@ -1,4 +1,4 @@
-import { type AccessLimit, Right } from '#contract/access'
+import { type AccessLimit, Right } from '#contract/services/access'
 
 export interface AskedRight {
   readonly ask: string

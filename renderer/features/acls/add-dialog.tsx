@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { plural } from '#broker/data/text/format-number'
 import {
   ACL_WILDCARD,
   type Acl,
@@ -8,8 +9,7 @@ import {
   resourceText,
   toKafkaCliName,
   toPrincipal,
-} from '#contract/acls'
-import { plural } from '#contract/logic/text/format-number'
+} from '#contract/services/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

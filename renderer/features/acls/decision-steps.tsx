@@ -1,7 +1,12 @@
 import { formatNames } from '#broker/data/text/format-names'
-import { type AccessCheckRequest, type AccessCheckResult, type Acl, aclCommand } from '#contract/acls'
-import { getClientConfigFolder } from '#contract/connections'
-import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell/shell-command'
+import {
+  type AccessCheckRequest,
+  type AccessCheckResult,
+  type Acl,
+  aclCommand,
+} from '#contract/services/acls'
+import { getClientConfigFolder } from '#contract/services/connections'
+import { commandConfigArgs, formatShellCommand } from '#logic/shell/shell-command'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { StateDot } from '../../ui/badge.tsx'

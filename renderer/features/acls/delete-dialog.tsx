@@ -1,5 +1,5 @@
-import type { Acl } from '#contract/acls'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
+import type { Acl } from '#contract/services/acls'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { AclPreview } from './acl-preview.tsx'
 

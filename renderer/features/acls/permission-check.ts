@@ -10,7 +10,7 @@ import {
   resourceNoun,
   resourceText,
   toPrincipal,
-} from '#contract/acls'
+} from '#contract/services/acls'
 import { ALL_USERS, fullyOverrides } from './matrix/findings.ts'
 import { supportedOperation } from './operations.ts'
 

@@ -3,7 +3,7 @@ import {
   type AclResourceType,
   CLUSTER_RESOURCE_NAME,
   OPERATIONS_BY_RESOURCE_TYPE,
-} from '#contract/acls'
+} from '#contract/services/acls'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'

@@ -1,6 +1,6 @@
 import { Undo2 } from 'lucide-react'
-import { type ActivityEntry, listEntriesInEffect } from '#contract/activity'
-import { readableConfigValue } from '#contract/logic/changes/config-units'
+import { type ActivityEntry, listEntriesInEffect } from '#contract/services/activity'
+import { readableConfigValue } from '#logic/changes/config-units'
 import { useUndo } from '../../domain/changes/use-undo.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

@@ -1,5 +1,5 @@
-import type { ActivityEntry } from '#contract/activity'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
+import type { ActivityEntry } from '#contract/services/activity'
 
 /** The name of a config, or an ACL such as `Read on topic orders`. */
 const PROPERTY_PATTERN = /^([\w.-]+|\w+ on [^=]+(?==(?:Allow|Deny|none)$))=([\s\S]*)$/

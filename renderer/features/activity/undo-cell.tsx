@@ -1,5 +1,5 @@
-import type { ActivityEntry } from '#contract/activity'
-import type { ClusterChange } from '#contract/changes'
+import type { ActivityEntry } from '#contract/services/activity'
+import type { ClusterChange } from '#contract/services/changes'
 import { useUndo } from '../../domain/changes/use-undo.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

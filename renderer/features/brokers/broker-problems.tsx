@@ -1,5 +1,5 @@
-import type { Broker } from '#contract/brokers'
-import { findFailedLogDirs, findSilentBrokers } from '#contract/logic/health/broker-problems'
+import type { Broker } from '#contract/services/brokers'
+import { findFailedLogDirs, findSilentBrokers } from '#logic/health/broker-problems'
 import { useProblemTitle } from '../../domain/health/use-problem-title.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Notice } from '../../ui/notice.tsx'

@@ -1,6 +1,6 @@
 /** Explains why the state of the metadata quorum is not available. */
-import type { LocalNode } from '#contract/local-cluster'
-import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
+import type { LocalNode } from '#contract/services/local-cluster'
+import { downControllersIfQuorumLost } from '#logic/health/down-nodes'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterMap } from '#contract/cluster-map'
+import type { ClusterMap } from '#contract/types/cluster-map'
 import { getReplicaCell, replicaMapRows, replicaMapTotals } from './replica-map.ts'
 
 const ALL_PARTITIONS = { text: '', showsOnlyProblems: false, includesInternal: true }

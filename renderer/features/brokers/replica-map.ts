@@ -2,8 +2,8 @@
  * Computes the rows of the replica map. Each row is one partition, and shows the state of its replica on each broker.
  */
 
-import type { ClusterMap, MapPartition } from '#contract/cluster-map'
-import { matchesFilter } from '#contract/logic/text/list-filter'
+import { matchesFilter } from '#broker/data/text/list-filter'
+import type { ClusterMap, MapPartition } from '#contract/types/cluster-map'
 
 export type ReplicaRole = 'leader' | 'inSync' | 'outOfSync' | 'offline' | 'none'
 

@@ -1,5 +1,5 @@
-import type { ClusterChange } from '#contract/changes'
-import { readConfigValue } from '#contract/logic/changes/config-units'
+import type { ClusterChange } from '#contract/services/changes'
+import { readConfigValue } from '#logic/changes/config-units'
 import { readNumberEntry } from '../../ui/number-field.tsx'
 
 /** The maximum partition count. It equals the limit that the back-end API enforces. */

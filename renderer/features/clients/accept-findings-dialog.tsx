@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { z } from 'zod'
 import type { Finding } from '#broker/model/applications/application'
-import { formatAcceptedFindings } from '#contract/logic/health/accepted-findings'
+import { formatAcceptedFindings } from '#logic/health/accepted-findings'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'

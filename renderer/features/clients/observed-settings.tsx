@@ -1,8 +1,8 @@
+import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { plural } from '#broker/data/text/format-number'
 import type { ApplicationDetail } from '#broker/model/applications/application'
-import { type Observed } from '#contract/clients'
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { plural } from '#contract/logic/text/format-number'
+import { type Observed } from '#contract/services/clients'
 
 const ACKS_MEANINGS: Readonly<Record<string, string>> = {
   '0': 'Waits for no answer',

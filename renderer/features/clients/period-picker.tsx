@@ -1,4 +1,4 @@
-import { formatDuration } from '#contract/logic/text/format-duration'
+import { formatDuration } from '#broker/data/text/format-duration'
 import { Segmented } from '../../ui/segmented.tsx'
 
 interface PeriodPickerProps {

@@ -1,5 +1,6 @@
 import { Trash2 } from 'lucide-react'
 import { useState } from 'react'
+import { formatInteger } from '#broker/data/text/format-number'
 import type { Application } from '#broker/model/applications/application'
 import type { AuditRule } from '#broker/model/applications/audit'
 import { describeRule } from '#broker/model/applications/describe-fault'
@@ -10,7 +11,6 @@ import type {
   NewFaultRule,
   SurvivalRow,
 } from '#broker/model/applications/fault'
-import { formatInteger } from '#contract/logic/text/format-number'
 import { useFaultRules } from '../../domain/clients/active-faults.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'

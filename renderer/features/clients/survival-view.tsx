@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
 import { useState } from 'react'
 import { SECOND_MS } from '#broker/base/units'
+import { plural } from '#broker/data/text/format-number'
 import type { Application } from '#broker/model/applications/application'
 import { describeAuditRule } from '#broker/model/applications/describe-audit'
 import {
@@ -12,7 +13,6 @@ import {
   type SurvivalRow,
   type SurvivalRun,
 } from '#broker/model/applications/fault'
-import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'

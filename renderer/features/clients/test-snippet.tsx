@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { AuditRule } from '#broker/model/applications/audit'
 import type { FaultAction, NewFaultRule } from '#broker/model/applications/fault'
-import { TEST_SNIPPETS } from '#contract/logic/shell/test-snippets'
+import { TEST_SNIPPETS } from '#logic/shell/test-snippets'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Section } from '../../ui/section.tsx'
 import { Segmented } from '../../ui/segmented.tsx'

@@ -1,5 +1,5 @@
-import { ObjectKind, type ObjectScope, parseScope } from '#contract/config-files'
 import { AppError } from '#contract/errors'
+import { ObjectKind, type ObjectScope, parseScope } from '#contract/services/config-files'
 
 export const SCOPES_EXAMPLE = 'topic:orders*, schema:orders*'
 

@@ -1,6 +1,6 @@
-import type { Connector } from '#contract/connect'
-import { findConnectorProblem } from '#contract/logic/health/workload-problems'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
+import type { Connector } from '#contract/services/connect'
+import { findConnectorProblem } from '#logic/health/workload-problems'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 
 const TONES: Readonly<Record<string, StateTone>> = { RUNNING: 'good', FAILED: 'bad', RESTARTING: 'notice' }

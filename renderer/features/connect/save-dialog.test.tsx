@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import type { AppClient } from '#contract'
-import type { ChangePreview } from '#contract/changes'
-import type { Connector } from '#contract/connect'
 import { refusal } from '#contract/errors'
+import type { ChangePreview } from '#contract/services/changes'
+import type { Connector } from '#contract/services/connect'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { SaveDialog } from './save-dialog.tsx'
 

@@ -1,4 +1,4 @@
-import { listLocalActions } from '#contract/logic/connections/local-actions'
+import { listLocalActions } from '#logic/connections/local-actions'
 import { Button } from '../../ui/button.tsx'
 import type { ConnectionDraft } from './connection-form.ts'
 

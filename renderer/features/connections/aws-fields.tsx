@@ -1,4 +1,4 @@
-import { LOGIN_LABELS } from '#contract/connections'
+import { LOGIN_LABELS } from '#contract/services/connections'
 import { TextField } from '../../ui/text-field.tsx'
 import { type FieldGroupProps, SecretField } from './secret-field.tsx'
 

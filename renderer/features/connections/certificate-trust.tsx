@@ -1,5 +1,5 @@
 /** Shows a certificate that no known CA has signed, and the certificates that the user has trusted one by one. */
-import type { PinnedCertificates, UnknownCertificate } from '#contract/certificates'
+import type { PinnedCertificates, UnknownCertificate } from '#contract/types/certificates'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { Button } from '../../ui/button.tsx'
 

@@ -5,8 +5,8 @@ import {
   type Environment,
   type GuardMode,
   NO_CONNECTION_SECURITY,
-} from '#contract/connections'
-import type { PastedSettings } from '#contract/logic/client-config/read-settings'
+} from '#contract/services/connections'
+import type { PastedSettings } from '#logic/client-config/read-settings'
 import { connectionDialogStore } from '../../domain/connection/connection-dialog-store.ts'
 import { ConnectionUses } from '../../domain/connection/connection-uses.tsx'
 import { ENVIRONMENT_LABELS, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/connection/environment.ts'

@@ -1,8 +1,12 @@
-import { ConnectionInput, type ConnectionProfile, NO_CONNECTION_SECURITY } from '#contract/connections'
-import { type KubernetesSettings } from '#contract/kubernetes'
-import type { PastedSettings } from '#contract/logic/client-config/read-settings'
-import { markForAcceptance } from '#contract/logic/connections/local-actions'
-import { toAzureLogin } from '#contract/logic/connections/token-presets'
+import {
+  ConnectionInput,
+  type ConnectionProfile,
+  NO_CONNECTION_SECURITY,
+} from '#contract/services/connections'
+import { type KubernetesSettings } from '#contract/types/kubernetes'
+import type { PastedSettings } from '#logic/client-config/read-settings'
+import { markForAcceptance } from '#logic/connections/local-actions'
+import { toAzureLogin } from '#logic/connections/token-presets'
 
 /** The values of the connection dialog. */
 export type ConnectionDraft = Omit<ConnectionInput, 'id'>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { TestStep } from '#contract/connection-checks'
+import type { TestStep } from '#contract/types/connection-checks'
 import { buildTestRows, summarizeTest } from './connection-test-rows.ts'
 
 function stepResult(step: TestStep['step'], overrides: Partial<TestStep> = {}): TestStep {

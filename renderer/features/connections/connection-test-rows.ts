@@ -1,8 +1,8 @@
 /** Builds the table rows and the summary that show the result of a connection test. */
 
-import type { TestStep } from '#contract/connection-checks'
-import type { ConnectionSecurity } from '#contract/connections'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import type { ConnectionSecurity } from '#contract/services/connections'
+import type { TestStep } from '#contract/types/connection-checks'
 
 type StepName = TestStep['step']
 

@@ -1,5 +1,5 @@
-import { LOGIN_LABELS } from '#contract/connections'
-import { CREDENTIAL_LABELS, GOOGLE_LOGIN } from '#contract/logic/connections/token-presets'
+import { LOGIN_LABELS } from '#contract/services/connections'
+import { CREDENTIAL_LABELS, GOOGLE_LOGIN } from '#logic/connections/token-presets'
 import { Fold } from '../../ui/fold.tsx'
 import { NumberField } from '../../ui/number-field.tsx'
 import { SelectField } from '../../ui/select-field.tsx'

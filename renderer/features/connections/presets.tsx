@@ -1,5 +1,5 @@
-import type { ConnectionSecurity } from '#contract/connections'
-import { GOOGLE_LOGIN, toAzureLogin } from '#contract/logic/connections/token-presets'
+import type { ConnectionSecurity } from '#contract/services/connections'
+import { GOOGLE_LOGIN, toAzureLogin } from '#logic/connections/token-presets'
 import { revealField } from '../../ui/reveal-field.ts'
 import { NEW_KUBERNETES_SETTINGS } from './connection-form.ts'
 

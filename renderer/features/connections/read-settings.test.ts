@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readSettings } from '#contract/logic/client-config/read-settings'
+import { readSettings } from '#logic/client-config/read-settings'
 import { recognizedSettingNames } from './recognized-setting-names.ts'
 
 function read(text: string) {

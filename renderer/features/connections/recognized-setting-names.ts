@@ -1,6 +1,6 @@
+import { plural } from '#broker/data/text/format-number'
 import { splitUrls } from '#broker/model/split-urls'
-import type { PastedSettings } from '#contract/logic/client-config/read-settings'
-import { plural } from '#contract/logic/text/format-number'
+import type { PastedSettings } from '#logic/client-config/read-settings'
 
 /**
  * Lists the settings that Loupe recognized in the pasted text. Secrets are listed by name only, never with their

@@ -1,5 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
-import { type ConnectionSecurity, LOGIN_LABELS, SaslMechanism, SecurityProtocol } from '#contract/connections'
+import {
+  type ConnectionSecurity,
+  LOGIN_LABELS,
+  SaslMechanism,
+  SecurityProtocol,
+} from '#contract/services/connections'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { SelectField } from '../../ui/select-field.tsx'

@@ -1,6 +1,6 @@
-import { FileSource } from '#contract/copy'
 import type { Choice } from '#contract/errors'
-import { applyWriteChoice } from '#contract/logic/copies/apply-choice'
+import { FileSource } from '#contract/services/copy'
+import { applyWriteChoice } from '#logic/copies/apply-choice'
 import type { CopyDraft } from '../../domain/copy/copy-draft.ts'
 
 /** Returns the change of the form for a choice from the refusal of its plan. */

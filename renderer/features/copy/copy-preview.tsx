@@ -1,9 +1,9 @@
 /** The sampled records of a copy: each before and after the rules, or all in a table. */
 
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
-import type { CopyPlan, CopySpec, SampleRecord } from '#contract/copy'
-import type { RecordPreview } from '#contract/messages'
-import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
+import type { CopyPlan, CopySpec, SampleRecord } from '#contract/services/copy'
+import type { RecordPreview } from '#contract/services/messages'
+import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { MAX_DATE_MS } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { RecordTable } from '../../domain/records/table/record-table.tsx'

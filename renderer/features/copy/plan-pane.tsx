@@ -1,11 +1,11 @@
 /** The estimate and the preview of a copy that has not started. */
 
 import { Check } from 'lucide-react'
-import type { CopyPlan, CopySpec } from '#contract/copy'
-import { describeLayout } from '#contract/logic/copies/file-layout'
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import type { CopyPlan, CopySpec } from '#contract/services/copy'
+import { describeLayout } from '#logic/copies/file-layout'
 import { FigureValue, nounFor } from '../../domain/values/figure-value.tsx'
 import { cx } from '../../lib/cx.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'

@@ -1,9 +1,9 @@
 /** The lists that both the preview and a started copy show. */
 
 import type { ReactNode } from 'react'
+import { formatInteger, plural } from '#broker/data/text/format-number'
 import type { Caveat } from '#contract/caveat'
-import type { CopySource, SchemaMapping, SkippedRecord } from '#contract/copy'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
+import type { CopySource, SchemaMapping, SkippedRecord } from '#contract/services/copy'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'

@@ -2,9 +2,9 @@
 
 import { X } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { pathText } from '#contract/logic/filter/condition'
-import { sampleFields } from '#contract/logic/records/field-samples'
-import { formatPercent, plural } from '#contract/logic/text/format-number'
+import { formatPercent, plural } from '#broker/data/text/format-number'
+import { pathText } from '#logic/filter/condition'
+import { sampleFields } from '#logic/records/field-samples'
 import type { RuleDraft } from '../../domain/copy/copy-draft.ts'
 import { FilterField } from '../../domain/record-filter/filter-field.tsx'
 import { cx } from '../../lib/cx.ts'

@@ -1,7 +1,7 @@
 /** The controls that change how the rows and columns of a file are read. */
 import { useState } from 'react'
-import { ColumnType, type FileLayout, type FileSource } from '#contract/copy'
-import { ENCODING_LABELS, ENCODINGS } from '#contract/logic/text/text-encoding'
+import { ENCODING_LABELS, ENCODINGS } from '#broker/data/text/text-encoding'
+import { ColumnType, type FileLayout, type FileSource } from '#contract/services/copy'
 import { Button } from '../../ui/button.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'

@@ -1,8 +1,8 @@
 /** Selects the part of the flow that the page shows. Every walk visits a node once, so cycles are safe. */
 
+import { matchesFilter } from '#broker/data/text/list-filter'
 import { type Figure, numberOf, sumFigures } from '#contract/figure'
-import type { FlowEdge, FlowNode } from '#contract/flow'
-import { matchesFilter } from '#contract/logic/text/list-filter'
+import type { FlowEdge, FlowNode } from '#contract/services/flow'
 
 /** A search shows this many edges upstream and downstream of each match. */
 const SEARCH_HOPS = 2

@@ -1,5 +1,5 @@
-import type { FlowNodeKind } from '#contract/flow'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
+import type { FlowNodeKind } from '#contract/services/flow'
 import { StateDot } from '../../ui/badge.tsx'
 import type { GraphNode } from './flow-graph.ts'
 import { NODE_KINDS } from './node-kinds.ts'

@@ -1,8 +1,8 @@
 /** Turns the results of a trace into the rows of its table and the marks on the map. */
 
+import { formatInteger, plural } from '#broker/data/text/format-number'
 import { listMessages } from '#contract/caveat'
-import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/flow'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/services/flow'
 import { shortenPath } from '../../domain/records/table/columns.tsx'
 import { createWalker, edgeKey, type FlowGraph } from './flow-graph.ts'
 

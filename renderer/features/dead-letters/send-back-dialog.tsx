@@ -1,20 +1,20 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
+import { formatInteger, plural } from '#broker/data/text/format-number'
 import type { AppClient } from '#contract'
 import { type Caveat, mergeCaveats } from '#contract/caveat'
 import { AppError, type Choice, listChoices } from '#contract/errors'
-import { describeSearch } from '#contract/logic/records/describe-search'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
-import type { PayloadInput } from '#contract/producing'
+import type { PayloadInput } from '#contract/services/producing'
 import {
   type DeadLetter,
   type DeadLetterHeaders,
   MAX_SEND_BACK_RECORDS,
   type NewerRecordChoices,
-} from '#contract/recovery'
+} from '#contract/services/recovery'
+import { PartitionerChoice, withAllowance } from '#contract/types/write-plan'
 import { TopicName } from '#contract/values'
-import { PartitionerChoice, withAllowance } from '#contract/write-plan'
+import { describeSearch } from '#logic/records/describe-search'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

@@ -2,10 +2,11 @@
  * Builds the event list of a group: membership changes, periods without members, and changes that the user made in
  * Loupe.
  */
-import type { ActivityEntry } from '#contract/activity'
-import type { MemberSpan } from '#contract/history'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { plural } from '#contract/logic/text/format-number'
+
+import { formatDuration } from '#broker/data/text/format-duration'
+import { plural } from '#broker/data/text/format-number'
+import type { ActivityEntry } from '#contract/services/activity'
+import type { MemberSpan } from '#contract/services/history'
 import { clientsText } from '../../domain/groups/member-segments.ts'
 
 export interface GroupEvent {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { GroupMember } from '#contract/groups'
-import { capitalize } from '#contract/logic/health/forecast-text'
+import type { GroupMember } from '#contract/services/groups'
+import { capitalize } from '#logic/health/forecast-text'
 import {
   assignMemberNames,
   deletionConsequence,

@@ -1,8 +1,8 @@
 /** UI text for consumer groups and share groups. */
 
 import { comparePrimitives } from '#broker/base/compare'
-import type { GroupDetail, GroupListing, GroupMember } from '#contract/groups'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
+import type { GroupDetail, GroupListing, GroupMember } from '#contract/services/groups'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 
 const KIND_LABELS: Readonly<Record<GroupListing['kind'], string>> = {

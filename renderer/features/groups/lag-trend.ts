@@ -1,11 +1,11 @@
 /** Describes how the lag of a group changes. */
 import { partitionKey } from '#broker/base/partition-key'
 import { exactFigure, type Figure, isZero, numberOf, unknownFigure } from '#contract/figure'
-import type { GroupDetail, GroupPartition } from '#contract/groups'
-import type { GroupStats } from '#contract/history'
-import { capitalize, forecastText } from '#contract/logic/health/forecast-text'
-import { countWaitingOffsets, isBeyondLogEnd, isUncommitted, maxDelay } from '#contract/logic/health/lag'
-import { VERDICT_LABELS } from '#contract/verdict'
+import type { GroupDetail, GroupPartition } from '#contract/services/groups'
+import type { GroupStats } from '#contract/services/history'
+import { VERDICT_LABELS } from '#contract/types/verdict'
+import { capitalize, forecastText } from '#logic/health/forecast-text'
+import { countWaitingOffsets, isBeyondLogEnd, isUncommitted, maxDelay } from '#logic/health/lag'
 
 /**
  * Returns the number of partitions that have a committed offset but an unknown lag. The lag is unknown if the partition

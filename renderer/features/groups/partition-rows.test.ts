@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { exactFigure, numberOf } from '#contract/figure'
-import type { GroupDetail, GroupPartition } from '#contract/groups'
-import { sumPartitionLags } from '#contract/logic/health/lag'
+import type { GroupDetail, GroupPartition } from '#contract/services/groups'
+import { sumPartitionLags } from '#logic/health/lag'
 import { type GroupTableRow, partitionRows, rowKey } from './partition-rows.ts'
 
 const partition = (

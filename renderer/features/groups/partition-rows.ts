@@ -6,8 +6,8 @@
 import { isObject } from '#broker/base/objects'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
-import type { GroupDetail, GroupPartition } from '#contract/groups'
-import { sumPartitionLags } from '#contract/logic/health/lag'
+import type { GroupDetail, GroupPartition } from '#contract/services/groups'
+import { sumPartitionLags } from '#logic/health/lag'
 import { assignMemberNames, type NamedMember } from './group-text.ts'
 import { findDelay, findLargestDelay } from './lag-trend.ts'
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
-import { unwrapText } from '#contract/logic/text/text-file'
+import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/services/local-cluster'
+import { unwrapText } from '#logic/files/text-file'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'

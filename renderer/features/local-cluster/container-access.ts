@@ -1,4 +1,4 @@
-import type { LocalClusterStatus } from '#contract/local-cluster'
+import type { LocalClusterStatus } from '#contract/services/local-cluster'
 
 type Facts = Pick<LocalClusterStatus, 'state' | 'containers' | 'report'> & {
   readonly settings: Pick<LocalClusterStatus['settings'], 'containerBindHost'>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterEvent, ClusterEventDetail, ClusterMap } from '#contract/cluster-map'
+import type { ClusterEvent, ClusterEventDetail, ClusterMap } from '#contract/types/cluster-map'
 import { buildChartRows, SEVERAL_LEADERS } from './chart-rows.ts'
 import {
   failureSentence,

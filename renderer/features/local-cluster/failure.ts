@@ -2,9 +2,10 @@
  * Finds the latest node failure in the events of the local cluster. Also finds the partitions that lost their leader in
  * that failure.
  */
-import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { plural } from '#contract/logic/text/format-number'
+
+import { formatDuration } from '#broker/data/text/format-duration'
+import { plural } from '#broker/data/text/format-number'
+import type { ClusterEvent, ClusterMap } from '#contract/types/cluster-map'
 
 /** After the last failed node has recovered, events still count as part of the failure for this long. */
 const AFTER_RECOVERY_MS = 60_000

@@ -1,5 +1,5 @@
-import type { ClusterMap } from '#contract/cluster-map'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import type { ClusterMap } from '#contract/types/cluster-map'
 import type { StateTone } from '../../ui/badge.tsx'
 import { findDownBrokerIds } from './failure.ts'
 

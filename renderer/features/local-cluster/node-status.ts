@@ -1,6 +1,6 @@
-import type { LocalClusterStatus, LocalNode, NodeState } from '#contract/local-cluster'
-import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
+import type { LocalClusterStatus, LocalNode, NodeState } from '#contract/services/local-cluster'
+import { downControllersIfQuorumLost } from '#logic/health/down-nodes'
 import { isServing, nodeName, nodesByRole } from '../../domain/local-cluster/node-name.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 

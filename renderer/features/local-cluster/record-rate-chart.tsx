@@ -1,5 +1,5 @@
-import type { Traffic } from '#contract/local-cluster'
-import { formatRate } from '#contract/logic/text/format-bytes'
+import { formatRate } from '#broker/data/text/format-bytes'
+import type { Traffic } from '#contract/services/local-cluster'
 import { averageRate } from './traffic-text.ts'
 import { BASELINE_DURATION_MS } from './use-traffic.ts'
 

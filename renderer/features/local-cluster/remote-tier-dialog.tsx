@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { describePlace, haveSameLogin, RemoteTier } from '#contract/remote-tier'
+import { describePlace, haveSameLogin, RemoteTier } from '#contract/types/remote-tier'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'

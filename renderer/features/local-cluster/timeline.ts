@@ -1,6 +1,7 @@
 /** Builds the timeline of a broker failure. Simultaneous cluster events are grouped into one entry. */
-import type { ClusterEvent, ClusterEventDetail } from '#contract/cluster-map'
-import { plural } from '#contract/logic/text/format-number'
+
+import { plural } from '#broker/data/text/format-number'
+import type { ClusterEvent, ClusterEventDetail } from '#contract/types/cluster-map'
 import { describeEvent } from '../../domain/cluster/event-text.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 

@@ -1,5 +1,5 @@
-import type { Traffic } from '#contract/local-cluster'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import type { Traffic } from '#contract/services/local-cluster'
 
 /** Describes the demo records that had to wait for a partition leader during a failure. Returns null if none waited. */
 export function delayedRecordsText(demo: Traffic['demo']): string | null {

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { MAX_RETAINED_EVENTS } from '#contract/cluster-map'
+import { MAX_RETAINED_EVENTS } from '#contract/types/cluster-map'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useClusterMap } from '../../domain/cluster/use-cluster-map.ts'

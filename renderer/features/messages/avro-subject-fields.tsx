@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
-import { readAvroSubject } from '#contract/logic/records/schema-files'
-import type { SchemaFiles } from '#contract/proto-schema'
+import type { SchemaFiles } from '#contract/types/proto-schema'
+import { readAvroSubject } from '#logic/records/schema-files'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { schemaQueries } from '../../domain/requests/queries.ts'

@@ -1,9 +1,9 @@
 /** Formats a record as text for the clipboard. */
 
-import type { ConnectionProfile } from '#contract/connections'
-import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
-import { formatShellCommand, kcatSecurityOptions } from '#contract/logic/shell/shell-command'
-import type { Payload, RecordDetail } from '#contract/messages'
+import type { ConnectionProfile } from '#contract/services/connections'
+import type { Payload, RecordDetail } from '#contract/services/messages'
+import type { TextPayload, TextRecord } from '#logic/records/record-text'
+import { formatShellCommand, kcatSecurityOptions } from '#logic/shell/shell-command'
 
 /** Converts a record to the input of `recordAsJson` and `recordAsCsv`. */
 export function toTextRecord(record: RecordDetail): TextRecord {

@@ -1,9 +1,9 @@
 import { useState } from 'react'
+import { plural } from '#broker/data/text/format-number'
 import type { Choice } from '#contract/errors'
-import { withMatchingCase } from '#contract/logic/filter/letter-case'
-import { plural } from '#contract/logic/text/format-number'
-import type { TopicsScan } from '#contract/messages'
-import { withAllowance } from '#contract/write-plan'
+import type { TopicsScan } from '#contract/services/messages'
+import { withAllowance } from '#contract/types/write-plan'
+import { withMatchingCase } from '#logic/filter/letter-case'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import {

@@ -3,9 +3,9 @@
  * Messages tab.
  */
 import { createContext, useContext } from 'react'
-import type { Condition } from '#contract/logic/filter/condition'
-import type { RecordPreview } from '#contract/messages'
-import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
+import type { RecordPreview } from '#contract/services/messages'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
+import type { Condition } from '#logic/filter/condition'
 import { type Highlighter, NO_HIGHLIGHT } from '../../domain/records/highlight.ts'
 
 export interface FilterActions {

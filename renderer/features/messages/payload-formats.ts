@@ -7,7 +7,7 @@ import {
   getFormatsStorageKey,
   type PayloadFormat,
   type PayloadFormats,
-} from '#contract/payload-formats'
+} from '#contract/types/payload-formats'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { readTopicFormats } from '../../domain/records/topic-formats.ts'
 import { writeStored } from '../../lib/local-store.ts'

@@ -5,10 +5,10 @@
 
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
-import { fieldColumnId } from '#contract/logic/records/cells'
-import { namesTopics } from '#contract/logic/records/scan-topics'
-import { plural } from '#contract/logic/text/format-number'
-import type { RecordPreview } from '#contract/messages'
+import { plural } from '#broker/data/text/format-number'
+import type { RecordPreview } from '#contract/services/messages'
+import { fieldColumnId } from '#logic/records/cells'
+import { namesTopics } from '#logic/records/scan-topics'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { moveColumn } from '../../domain/records/table/arrange-columns.ts'
 import {

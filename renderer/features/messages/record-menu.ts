@@ -5,9 +5,9 @@
 
 import { findJsonPathAtPosition, readJsonScalar } from '#broker/data/paths/json-outline'
 import { openEnvelope } from '#broker/data/paths/wrappers'
-import { type Condition, conditionText, fieldCondition, pathText } from '#contract/logic/filter/condition'
-import { pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
-import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/messages'
+import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/services/messages'
+import { type Condition, conditionText, fieldCondition, pathText } from '#logic/filter/condition'
+import { pathOfColumn, readFieldCell } from '#logic/records/cells'
 import type { FieldPath } from '../../domain/records/table/field-catalog.ts'
 import { payloadCharIndexAt } from '../../domain/records/table/preview-text.tsx'
 import { readCopiedText } from '../../domain/records/view/record-texts.ts'

@@ -4,12 +4,12 @@
  */
 
 import { useState } from 'react'
-import { describeUnreadableTime } from '#contract/logic/filter/time-value'
-import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-problems'
-import { formatPartitions } from '#contract/logic/records/partition-text'
-import { countTailOffsets, describeUnreadTail } from '#contract/logic/records/range'
-import { namesTopics } from '#contract/logic/records/scan-topics'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import { describeUnreadableTime } from '#logic/filter/time-value'
+import { DEAD_LETTER_TOPIC_PATTERN } from '#logic/health/workload-problems'
+import { formatPartitions } from '#logic/records/partition-text'
+import { countTailOffsets, describeUnreadTail } from '#logic/records/range'
+import { namesTopics } from '#logic/records/scan-topics'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage, useIsOutageError } from '../../domain/requests/describe-error.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'

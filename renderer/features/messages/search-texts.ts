@@ -1,9 +1,9 @@
 /** Labels for the two search options: up to the budget, or the whole range with its estimated cost. */
 
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { plural } from '#contract/logic/text/format-number'
-import { SEARCH_BUDGET } from '#contract/search-plan'
+import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { plural } from '#broker/data/text/format-number'
+import { SEARCH_BUDGET } from '#contract/types/search-plan'
 import type { SearchTexts } from '../../domain/record-filter/suggestion-list.tsx'
 
 /** The estimated cost of searching the whole range. Unknown values are null. */

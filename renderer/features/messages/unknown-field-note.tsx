@@ -1,12 +1,12 @@
 /** Reports a field of the filter that no record has, and offers the nearest name, or another search that finds a record. */
 
 import { useQuery } from '@tanstack/react-query'
-import { type Comparison, type Condition, targetText, textCondition } from '#contract/logic/filter/condition'
-import { findNearMatch, isKeyEquality } from '#contract/logic/records/near-matches'
-import { SEARCH_READ_LIMIT } from '#contract/logic/records/scan-request'
-import { checkField, listUnprovenTargets, type UnknownField } from '#contract/logic/records/unknown-fields'
-import type { TopicsScan } from '#contract/messages'
-import type { FilterTarget } from '#contract/record-filter'
+import type { TopicsScan } from '#contract/services/messages'
+import type { FilterTarget } from '#contract/types/record-filter'
+import { type Comparison, type Condition, targetText, textCondition } from '#logic/filter/condition'
+import { findNearMatch, isKeyEquality } from '#logic/records/near-matches'
+import { SEARCH_READ_LIMIT } from '#logic/records/scan-request'
+import { checkField, listUnprovenTargets, type UnknownField } from '#logic/records/unknown-fields'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { Button } from '../../ui/button.tsx'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { type RefObject, useEffect, useEffectEvent } from 'react'
-import { namesTopics } from '#contract/logic/records/scan-topics'
+import { namesTopics } from '#logic/records/scan-topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { readLinkedRecord } from '../../domain/links/read-linked-record.ts'

@@ -1,15 +1,15 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
-import { formatExactValue, formatValue } from '#contract/logic/health/metric-value'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { resolveMetricDefinition } from '#contract/metric-catalog'
+import { formatDuration } from '#broker/data/text/format-duration'
 import {
   type Alert,
   type AlertListing,
   type AlertRule,
   describeBound,
   type RuleState,
-} from '#contract/metrics'
+} from '#contract/services/metrics'
+import { resolveMetricDefinition } from '#contract/types/metric-catalog'
+import { formatExactValue, formatValue } from '#logic/health/metric-value'
 import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { Badge, StateDot, type StateDotProps } from '../../ui/badge.tsx'

@@ -1,6 +1,6 @@
 import { type PointerEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
-import { formatValue } from '#contract/logic/health/metric-value'
-import type { AlertRule } from '#contract/metrics'
+import type { AlertRule } from '#contract/services/metrics'
+import { formatValue } from '#logic/health/metric-value'
 import { computeAxisMax } from '../../domain/values/metric-axis.ts'
 import { findMaxValue } from '../../ui/charts/axis.ts'
 import { TimeSeriesPlot } from '../../ui/charts/time-series-plot.tsx'

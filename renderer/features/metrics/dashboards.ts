@@ -1,11 +1,12 @@
 /** Defines the built-in metric dashboards and their charts. */
+
+import type { MetricQuery, PinnedChart } from '#contract/services/metrics'
 import {
   METRICS,
   type MetricDefinition,
   type MetricId,
   resolveMetricDefinition,
-} from '#contract/metric-catalog'
-import type { MetricQuery, PinnedChart } from '#contract/metrics'
+} from '#contract/types/metric-catalog'
 
 export interface Chart {
   /** Identifies the chart in the saved list of pinned charts. */

@@ -1,7 +1,8 @@
 /** Exports charts as CSV and as Grafana dashboards. */
+
+import { type CsvForm, formatCsvText } from '#broker/data/text/csv-text'
 import type { AppReader } from '#contract'
-import { type CsvForm, formatCsvText } from '#contract/logic/text/csv-text'
-import type { MetricUnit } from '#contract/metric-catalog'
+import type { MetricUnit } from '#contract/types/metric-catalog'
 import type { TimeSeries } from '../../ui/charts/time-series.ts'
 import { DASHBOARDS, formatChartTitle, withItem } from './dashboards.ts'
 

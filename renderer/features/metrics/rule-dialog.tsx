@@ -1,15 +1,15 @@
 import { useState } from 'react'
-import { formatExactValue, formatValue } from '#contract/logic/health/metric-value'
-import { formatDuration } from '#contract/logic/text/format-duration'
+import { formatDuration } from '#broker/data/text/format-duration'
 import {
   formatTypedNumber,
   type Reading,
   readNumber,
   readSize,
   readWholeNumber,
-} from '#contract/logic/text/read-amount'
-import { METRICS, type MetricDefinition, resolveMetricDefinition } from '#contract/metric-catalog'
-import { type AlertRule, METRICS_INTERVAL_MS } from '#contract/metrics'
+} from '#broker/data/text/read-amount'
+import { type AlertRule, METRICS_INTERVAL_MS } from '#contract/services/metrics'
+import { METRICS, type MetricDefinition, resolveMetricDefinition } from '#contract/types/metric-catalog'
+import { formatExactValue, formatValue } from '#logic/health/metric-value'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'

@@ -2,11 +2,11 @@
 import { z } from 'zod'
 import type { PartitionId } from '#broker/base/partition-key'
 import { HOUR_MS, SECOND_MS } from '#broker/base/units'
-import { Condition, conditionText } from '#contract/logic/filter/condition'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { formatInteger } from '#contract/logic/text/format-number'
-import { PartitionOffset, type ResetStrategy } from '#contract/offsets'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { formatInteger } from '#broker/data/text/format-number'
+import { PartitionOffset, type ResetStrategy } from '#contract/services/offsets'
 import { PartitionIndex } from '#contract/values'
+import { Condition, conditionText } from '#logic/filter/condition'
 import {
   formatDate,
   formatDateTime,

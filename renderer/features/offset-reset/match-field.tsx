@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useCallback, useRef } from 'react'
-import { sampleFields } from '#contract/logic/records/field-samples'
+import { sampleFields } from '#logic/records/field-samples'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { FilterField } from '../../domain/record-filter/filter-field.tsx'

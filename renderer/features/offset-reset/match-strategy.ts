@@ -1,6 +1,6 @@
-import { type Condition, toRecordFilters } from '#contract/logic/filter/condition'
-import type { ResetStrategy } from '#contract/offsets'
-import type { RecordFilter } from '#contract/record-filter'
+import type { ResetStrategy } from '#contract/services/offsets'
+import type { RecordFilter } from '#contract/types/record-filter'
+import { type Condition, toRecordFilters } from '#logic/filter/condition'
 import type { TimeZone } from '../../lib/format-time.ts'
 
 /** Relative times such as `2 h ago` are resolved against this context. */

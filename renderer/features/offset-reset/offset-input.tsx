@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { formatInteger } from '#contract/logic/text/format-number'
+import { formatInteger } from '#broker/data/text/format-number'
 import { useBlockActions } from '../../ui/field-problems.ts'
 import { readNumberEntry } from '../../ui/number-field.tsx'
 import { useEntry } from '../../ui/use-entry.ts'

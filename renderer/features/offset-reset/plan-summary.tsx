@@ -1,6 +1,6 @@
 import { TriangleAlert } from 'lucide-react'
+import { formatDuration } from '#broker/data/text/format-duration'
 import { type Figure as FigureData, numberOf } from '#contract/figure'
-import { formatDuration } from '#contract/logic/text/format-duration'
 import { FigureValue, nounFor } from '../../domain/values/figure-value.tsx'
 import { cx } from '../../lib/cx.ts'
 import { Figure } from '../../ui/figure.tsx'

@@ -2,9 +2,9 @@
 
 import type { PartitionId } from '#broker/base/partition-key'
 import { formatNames } from '#broker/data/text/format-names'
-import { warnOfRepartitions } from '#contract/logic/changes/repartition-warning'
-import { plural } from '#contract/logic/text/format-number'
-import type { PlannedOffset } from '#contract/offsets'
+import { plural } from '#broker/data/text/format-number'
+import type { PlannedOffset } from '#contract/services/offsets'
+import { warnOfRepartitions } from '#logic/changes/repartition-warning'
 import { partitionKey } from './draft.ts'
 
 /** Maximum number of names in a sentence. The remaining names are shown as a count. */

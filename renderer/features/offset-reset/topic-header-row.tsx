@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
+import { plural } from '#broker/data/text/format-number'
 import { isZero } from '#contract/figure'
-import { plural } from '#contract/logic/text/format-number'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { RowCheckbox } from '../../ui/data-table/row-checkbox.tsx'
 import type { TopicRow } from './plan-rows.ts'

@@ -1,9 +1,9 @@
+import { plural } from '#broker/data/text/format-number'
 import { formatFigure, isZero } from '#contract/figure'
-import type { GroupStats } from '#contract/history'
-import { absenceReason } from '#contract/logic/health/attention'
-import { capitalize, formatRoughDuration } from '#contract/logic/health/forecast-text'
-import type { Absence } from '#contract/logic/health/lag-history'
-import { plural } from '#contract/logic/text/format-number'
+import type { GroupStats } from '#contract/services/history'
+import { absenceReason } from '#logic/health/attention'
+import { capitalize, formatRoughDuration } from '#logic/health/forecast-text'
+import type { Absence } from '#logic/health/lag-history'
 
 /** Says where a group stands and why. Its name and its verdict stand beside the text. */
 export function describeGroupRow(

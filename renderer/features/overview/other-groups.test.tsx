@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { exactFigure } from '#contract/figure'
-import type { GroupStats } from '#contract/history'
-import { HIGH_LAG_RECORDS } from '#contract/logic/health/group-rows'
+import type { GroupStats } from '#contract/services/history'
+import { HIGH_LAG_RECORDS } from '#logic/health/group-rows'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { OtherGroups } from './other-groups.tsx'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
+import type { ClusterEvent, ClusterMap } from '#contract/types/cluster-map'
 import { findOutOfSyncStartMs } from './out-of-sync-since.ts'
 
 const createClusterMap = (inSync: number[], downBrokerIds: readonly number[] = []): ClusterMap => ({

@@ -1,4 +1,4 @@
-import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
+import type { ClusterEvent, ClusterMap } from '#contract/types/cluster-map'
 
 /**
  * Returns the earliest time at which a replica that is still out of sync left the ISR. Ignores replicas on brokers that

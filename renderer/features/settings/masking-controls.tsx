@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { addDefaultRules, DEFAULT_MASKING_RULES } from '#contract/default-masking'
-import type { MaskingRules } from '#contract/settings'
+import type { MaskingRules } from '#contract/services/settings'
+import { addDefaultRules, DEFAULT_MASKING_RULES } from '#contract/types/default-masking'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useMasking } from '../../domain/records/use-masking.ts'

@@ -4,9 +4,9 @@
  */
 
 import { DAY_MS, MINUTE_MS } from '#broker/base/units'
-import { classifySqlType } from '#contract/logic/sql/sql-text'
-import { parseIsoTimeMs } from '#contract/logic/time/record-time'
-import type { SqlColumn, SqlRow } from '#contract/sql'
+import { parseIsoTimeMs } from '#broker/data/time/record-time'
+import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import { classifySqlType } from '#logic/sql/sql-text'
 
 const MAX_LINE_POINTS = 1_000
 const MAX_BARS = 40

@@ -1,7 +1,7 @@
 /** Code completion and hover text for the SQL editor (DuckDB dialect). */
 
-import { quoteIdentifier, tokenizeSql } from '#contract/logic/sql/sql-text'
-import type { SqlColumn, SqlFunction } from '#contract/sql'
+import type { SqlColumn, SqlFunction } from '#contract/services/sql'
+import { quoteIdentifier, tokenizeSql } from '#logic/sql/sql-text'
 import type { Suggestion, Suggestions } from '../../ui/code-editor/code-editor-props.ts'
 
 /** Reserved words. They must be quoted when used as table or column names. */

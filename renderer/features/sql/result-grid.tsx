@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
-import { classifySqlType, formatRowAsJson } from '#contract/logic/sql/sql-text'
-import type { SqlColumn, SqlRow } from '#contract/sql'
+import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import { classifySqlType, formatRowAsJson } from '#logic/sql/sql-text'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { JsonTree, showLetters } from '../../domain/records/json-tree.tsx'
 import { copyText } from '../../lib/clipboard.ts'

@@ -1,9 +1,9 @@
 /** Builds the text of the scan banner, which shows how much data a SQL statement will read. */
 
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
-import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/sql'
+import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/services/sql'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 
 /**

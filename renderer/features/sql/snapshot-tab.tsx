@@ -2,12 +2,7 @@ import { useCallbackRef, useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { AppError } from '#contract/errors'
-import {
-  findSqlParameters,
-  type SqlSpan,
-  splitSqlStatements,
-  tokenizeSql,
-} from '#contract/logic/sql/sql-text'
+import { findSqlParameters, type SqlSpan, splitSqlStatements, tokenizeSql } from '#logic/sql/sql-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

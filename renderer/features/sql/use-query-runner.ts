@@ -3,9 +3,9 @@
  * started it.
  */
 import { useQueryClient } from '@tanstack/react-query'
-import { findSqlParameters, type SqlSpan, splitSqlStatements } from '#contract/logic/sql/sql-text'
-import type { SqlProgress, SqlScope, SqlStatement } from '#contract/sql'
+import type { SqlProgress, SqlScope, SqlStatement } from '#contract/services/sql'
 import type { ConnectionId } from '#contract/values'
+import { findSqlParameters, type SqlSpan, splitSqlStatements } from '#logic/sql/sql-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { onTabClosed, usePageState, writePageState } from '../../navigation/page-state.ts'

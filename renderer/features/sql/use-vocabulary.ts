@@ -1,6 +1,6 @@
 import { useCallbackRef } from '@mantine/hooks'
 import { useQueries, useQuery } from '@tanstack/react-query'
-import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { quoteStringLiteral } from '#logic/sql/sql-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'

@@ -1,6 +1,6 @@
+import { formatRateNumber } from '#broker/data/text/format-bytes'
+import { plural } from '#broker/data/text/format-number'
 import { numberOf } from '#contract/figure'
-import { formatRateNumber } from '#contract/logic/text/format-bytes'
-import { plural } from '#contract/logic/text/format-number'
 import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { FigureValue, LagBadge, RecordCount } from '../../domain/values/figure-value.tsx'
 import { Bytes, Count, Duration, MissingValue, roundForCsv, Timestamp } from '../../domain/values/values.tsx'

@@ -1,8 +1,8 @@
-import { readConfigValue, toRawConfigValue } from '#contract/logic/changes/config-units'
-import { checkTopicName } from '#contract/logic/changes/topic-name'
-import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell/shell-command'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { plural } from '#contract/logic/text/format-number'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { plural } from '#broker/data/text/format-number'
+import { readConfigValue, toRawConfigValue } from '#logic/changes/config-units'
+import { checkTopicName } from '#logic/changes/topic-name'
+import { commandConfigArgs, formatShellCommand } from '#logic/shell/shell-command'
 
 /** The form values of the “Create topic” dialog, and their validation. */
 export interface TopicDraft {

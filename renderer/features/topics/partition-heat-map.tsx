@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import type { PartitionDetail } from '#contract/topics'
+import { formatBytes } from '#broker/data/text/format-bytes'
+import type { PartitionDetail } from '#contract/services/topics'
 import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 

@@ -1,9 +1,9 @@
 /** The parts of the topic page that only a topic with tiered storage shows. */
 
 import { useQuery } from '@tanstack/react-query'
+import { plural } from '#broker/data/text/format-number'
 import { sumKnown } from '#contract/figure'
-import { plural } from '#contract/logic/text/format-number'
-import type { PartitionDetail, TopicDetail } from '#contract/topics'
+import type { PartitionDetail, TopicDetail } from '#contract/services/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,7 +1,7 @@
+import { formatInteger, plural } from '#broker/data/text/format-number'
 import { explainCaveats } from '#contract/caveat'
 import { type Figure, sumKnown, withDoubt } from '#contract/figure'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
-import type { TopicDetail } from '#contract/topics'
+import type { TopicDetail } from '#contract/services/topics'
 import type { StateTone } from '../../ui/badge.tsx'
 
 const UNREAD_REASON = 'Some partitions could not be read.'

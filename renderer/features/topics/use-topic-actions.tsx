@@ -14,8 +14,8 @@ import {
   Workflow,
 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { findRecordDeletionProblem } from '#contract/logic/changes/record-deletion'
-import type { TopicSummary } from '#contract/topics'
+import type { TopicSummary } from '#contract/services/topics'
+import { findRecordDeletionProblem } from '#logic/changes/record-deletion'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'

@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { withSettings } from '#logic/connect/connector-secrets'
 import { checkConfig, toPortableConfig } from '../../../../broker/ecosystem/connect/checks/check-config.ts'
 import {
   JAVA_DIFFERENCES,
@@ -10,7 +11,6 @@ import {
 import { type Config, splitList } from '../../../../broker/ecosystem/connect/settings.ts'
 import type { WorkloadServer } from '../../../../broker/ecosystem/connect/testing/workloads/workload-servers.ts'
 import { scaleTimeout } from '../../../../broker/testing/time-limits.ts'
-import { withSettings } from '../../../../contract/logic/connect/connector-secrets.ts'
 import { CheckFailure } from '../../checks.ts'
 import { compareOutputs, type Output } from './compare-records.ts'
 import { describeShop, SPACE, TABLES } from './shop-tables.ts'

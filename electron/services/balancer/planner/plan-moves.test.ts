@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import type { z } from 'zod'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
-import { type BalancePlan, BalanceRequest } from '#contract/balancer'
+import { type BalancePlan, BalanceRequest } from '#contract/services/balancer'
 import {
   addedBy,
   bytesToCopy,
   readReassignmentFile,
   writeReassignmentFile,
-} from '#contract/logic/changes/reassignment'
+} from '#logic/changes/reassignment'
 import { createCluster } from '../../../testing/random-cluster.ts'
 import { listWriteRisks } from './list-write-risks.ts'
 import { BEING_REASSIGNED, type ClusterFacts, nameOf } from './placement.ts'

@@ -6,16 +6,16 @@
 
 import { countOf } from '#broker/base/count-of'
 import { formatNames } from '#broker/data/text/format-names'
+import { findNearestName } from '#broker/data/text/nearest-name'
+import { advice, approximate, type Caveat } from '#contract/caveat'
 import {
   type BalancePlan,
   type BalanceRequest,
   type BrokerLoad,
   MAX_MOVES,
   type Move,
-} from '#contract/balancer'
-import { advice, approximate, type Caveat } from '#contract/caveat'
-import { addedBy } from '#contract/logic/changes/reassignment'
-import { findNearestName } from '#contract/logic/text/nearest-name'
+} from '#contract/services/balancer'
+import { addedBy } from '#logic/changes/reassignment'
 import { assignReplicas, placeReplicas, repair } from './hard-goals.ts'
 import { type ClusterFacts, type Partition, Placement } from './placement.ts'
 import { bandOfBytes, bandOfCounts, evenLeaders, evenReplicas } from './soft-goals.ts'

@@ -1,8 +1,8 @@
 /** Compares two clusters, and adapts each change to the target. */
 
 import { advice, mergeCaveats } from '#contract/caveat'
-import type { ClusterDifference, ObjectScope } from '#contract/config-files'
-import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
+import type { ClusterDifference, ObjectScope } from '#contract/services/config-files'
+import { listAclMistakes } from '#logic/access/acl-mistakes'
 import { findOwnPrincipal } from '../../shared/rights/own-principal.ts'
 import { findMinInSyncRisk } from '../cluster-state.ts'
 import { findKeptObjects, getPrunedTopic } from '../find-kept-objects.ts'

@@ -5,12 +5,17 @@ import { MAX_PARALLEL_SUBJECTS } from '#broker/client/registry/subject-batch'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { AppServices } from '#contract'
 import { listMessages } from '#contract/caveat'
-import { type ClusterChange, getChangedObjectName, getConfirmationText, MAX_CHANGES } from '#contract/changes'
-import { CopySpec, MAX_SKIPPED_RECORDS, TopicTarget } from '#contract/copy'
 import { AppError, listChoices } from '#contract/errors'
-import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
-import type { PayloadFormats } from '#contract/payload-formats'
+import {
+  type ClusterChange,
+  getChangedObjectName,
+  getConfirmationText,
+  MAX_CHANGES,
+} from '#contract/services/changes'
+import { CopySpec, MAX_SKIPPED_RECORDS, TopicTarget } from '#contract/services/copy'
+import type { PayloadFormats } from '#contract/types/payload-formats'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
+import { listAclMistakes } from '#logic/access/acl-mistakes'
 import { toAppError } from '../../shared/cluster/cluster-access.ts'
 import { withFollowers } from '../../shared/cluster/followers.ts'
 import { isSameCluster } from '../../shared/cluster/is-same-cluster.ts'

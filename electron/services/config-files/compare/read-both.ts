@@ -3,7 +3,7 @@
 import { describeError } from '#broker/base/logger'
 import { formatNames } from '#broker/data/text/format-names'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
-import { ObjectKind, type ObjectScope } from '#contract/config-files'
+import { ObjectKind, type ObjectScope } from '#contract/services/config-files'
 import { toAppError, withAppErrors } from '../../shared/cluster/cluster-access.ts'
 import { isRefusal } from '../../shared/rights/refusals.ts'
 import { ROLES_DENIED } from '../../shared/rights/role-topic.ts'

@@ -3,17 +3,17 @@
  * The change of a removal contains the additions, so it replaces their change. It does no I/O.
  */
 
-import type { ClusterChange } from '#contract/changes'
-import type { ClusterDifference } from '#contract/config-files'
-import type { ConnectorConfig } from '#contract/connect'
-import { listChangedSettings, maskSecrets } from '#contract/logic/connect/connector-secrets'
+import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterDifference } from '#contract/services/config-files'
+import type { ConnectorConfig } from '#contract/services/connect'
 import {
   expandRole,
   formatRole,
   NamedResourceType,
   type RoleDefinition,
   RoleResourceType,
-} from '#contract/roles'
+} from '#contract/services/roles'
+import { listChangedSettings, maskSecrets } from '#logic/connect/connector-secrets'
 import type { ClusterState, ConnectorState } from '../cluster-state.ts'
 import { toPortableConfig } from '../format-state.ts'
 import { splitSchemaDifference } from './split-schema-difference.ts'

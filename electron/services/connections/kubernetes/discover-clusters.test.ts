@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { toListenerSettings } from '#contract/logic/connections/listener-settings'
+import { toListenerSettings } from '#logic/connections/listener-settings'
 import { discoverClusters } from './discover-clusters.ts'
 
 const resources = vi.hoisted(() => new Map<string, { metadata: { namespace: string } }[]>())

@@ -6,7 +6,7 @@ import { MIB } from '#broker/base/units'
 import { parseFields } from '#broker/system/http/read-token'
 import { runProgram } from '#broker/system/http/user-program'
 import { AppError } from '#contract/errors'
-import type { KubernetesScope } from '#contract/kubernetes'
+import type { KubernetesScope } from '#contract/types/kubernetes'
 
 const MAX_OUTPUT_BYTES = 64 * MIB
 

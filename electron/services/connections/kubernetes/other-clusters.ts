@@ -1,7 +1,7 @@
 /** Finds the clusters that Strimzi does not run: those of Confluent's and Redpanda's operators, of Bitnami's chart, and plain services. */
 import { z } from 'zod'
-import type { KubernetesCluster } from '#contract/kubernetes'
-import { readProperties } from '#contract/logic/client-config/read-properties'
+import type { KubernetesCluster } from '#contract/types/kubernetes'
+import { readProperties } from '#logic/client-config/read-properties'
 import { type Lister, listResources } from './list-resources.ts'
 import { metadata, type Service, toLogin } from './resources.ts'
 

@@ -1,6 +1,6 @@
 /** The fields that Loupe reads of the resources of Kubernetes and Strimzi. */
 import { z } from 'zod'
-import { MECHANISM_BY_LOGIN } from '#contract/logic/connections/listener-settings'
+import { MECHANISM_BY_LOGIN } from '#logic/connections/listener-settings'
 
 export const metadata = z.object({
   name: z.string(),

@@ -7,9 +7,9 @@ import type {
   ExactCopySpec,
   MaskingChoices,
   MaskingPreview,
-} from '#contract/exact-copy'
-import type { PayloadFormats } from '#contract/payload-formats'
-import type { MaskingRules } from '#contract/settings'
+} from '#contract/services/exact-copy'
+import type { MaskingRules } from '#contract/services/settings'
+import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ClusterAddress } from '../../shared/cluster/cluster-access.ts'
 
 export interface PlanCall {

@@ -17,8 +17,8 @@ import {
   type MaskingChoices,
   type MaskingReport,
   NO_FIELD_LABELS,
-} from '#contract/exact-copy'
-import type { MaskingRules } from '#contract/settings'
+} from '#contract/services/exact-copy'
+import type { MaskingRules } from '#contract/services/settings'
 import { STREAMS_TOPIC } from '../../shared/owners/owners.ts'
 import { tryEncodeText } from '../../shared/payloads/encode-text.ts'
 import { parseOrNull } from '../embedded-json.ts'

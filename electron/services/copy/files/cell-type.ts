@@ -1,7 +1,8 @@
 /** Chooses how the cells of a column become JSON. */
+
+import { type DecimalMark, readTypedNumber } from '#broker/data/text/typed-number'
 import { refusal } from '#contract/errors'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
-import { type DecimalMark, readTypedNumber } from '#contract/logic/text/typed-number'
+import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
 
 /** Returns the JSON for a cell, or null if the cell is text. */
 export type CellType = (text: string) => string | null

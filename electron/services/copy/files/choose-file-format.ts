@@ -1,8 +1,8 @@
 import path from 'node:path'
-import type { FileTarget } from '#contract/copy'
 import { refusal } from '#contract/errors'
-import { FORMAT_LABELS } from '#contract/logic/copies/file-layout'
-import { ExportFormat } from '#contract/messages'
+import type { FileTarget } from '#contract/services/copy'
+import { ExportFormat } from '#contract/services/messages'
+import { FORMAT_LABELS } from '#logic/copies/file-layout'
 import { isForeignFileName } from '../../shared/runtime/export-file.ts'
 
 /** Returns the format that the name of an export stands for, or null. @throws AppError with code `refused`. */

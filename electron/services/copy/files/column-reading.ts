@@ -5,7 +5,7 @@ import {
   findAmountSpelling,
   findDateSpelling,
   type Spelling,
-} from '#contract/logic/text/column-spelling'
+} from '#logic/files/column-spelling'
 import { type CellType, type ColumnFacts, chooseCellType } from './cell-type.ts'
 
 /** A column without `type` and `textType` is text. */

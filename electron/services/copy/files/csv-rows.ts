@@ -1,6 +1,6 @@
 /** Splits CSV of any size into rows. The layout and the types of the columns come from the beginning of the file. */
 import { AppError } from '#contract/errors'
-import { filledWidth, readTable, SEPARATORS, splitRows, type TableRow } from '#contract/logic/text/text-table'
+import { filledWidth, readTable, SEPARATORS, splitRows, type TableRow } from '#logic/files/text-table'
 import type { FileRow } from './file-rows.ts'
 import { type TableChoices, TableColumns } from './table-columns.ts'
 import { checkRowLength, type TextReader } from './text-reader.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Masker } from '#broker/data/masking/masker'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { CSV_HEADER } from '#contract/logic/records/record-text'
+import { CSV_HEADER } from '#logic/records/record-text'
 import { createRowReader } from '../../../testing/row-reader.ts'
 import { PayloadReader } from '../payload-reader.ts'
 import { SourceRecord } from '../source-record.ts'

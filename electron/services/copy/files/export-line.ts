@@ -5,14 +5,14 @@ import type { MaskContext, Masker } from '#broker/data/masking/masker'
 import { isJson, readText } from '#broker/data/serde/text-decoder'
 import { MASK } from '#broker/data/text/mask'
 import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import type { FileTarget } from '#contract/copy'
+import type { FileTarget } from '#contract/services/copy'
 import {
   recordAsCsv,
   recordAsFlatJson,
   recordAsJson,
   type TextPayload,
   type TextRecord,
-} from '#contract/logic/records/record-text'
+} from '#logic/records/record-text'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { showsNumberKey } from '../../shared/records/masked-view.ts'
 import type { PayloadReader } from '../payload-reader.ts'

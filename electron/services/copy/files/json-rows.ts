@@ -9,7 +9,7 @@ import {
   readJsonScalar,
 } from '#broker/data/paths/json-outline'
 import { isJson } from '#broker/data/serde/text-decoder'
-import { lineNumberAt } from '#contract/logic/text/text-file'
+import { lineNumberAt } from '#logic/files/text-file'
 import { type Cell, type FileRow, INVALID_TEXT_PROBLEM, removeJsonLayout } from './file-rows.ts'
 import { checkRowLength, type TextReader } from './text-reader.ts'
 

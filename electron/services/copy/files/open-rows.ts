@@ -1,10 +1,10 @@
 /** Detects the format of a file, and opens its rows. */
 import path from 'node:path'
 import { isJson } from '#broker/data/serde/text-decoder'
-import type { FileSource, ImportFormat } from '#contract/copy'
 import { AppError, listChoices } from '#contract/errors'
-import { FORMAT_LABELS } from '#contract/logic/copies/file-layout'
-import { judgeFirstRow } from '#contract/logic/text/table-header'
+import type { FileSource, ImportFormat } from '#contract/services/copy'
+import { FORMAT_LABELS } from '#logic/copies/file-layout'
+import { judgeFirstRow } from '#logic/files/table-header'
 import { openAvroRows } from './avro-rows.ts'
 import { isConsoleOutput, openConsoleRows } from './console-rows.ts'
 import { CsvReader, sampleTable } from './csv-rows.ts'

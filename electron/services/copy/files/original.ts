@@ -4,10 +4,10 @@
  */
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
+import { restoreCsvText } from '#broker/data/text/csv-text'
 import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import type { FileTarget } from '#contract/copy'
-import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
-import { restoreCsvText } from '#contract/logic/text/csv-text'
+import type { FileTarget } from '#contract/services/copy'
+import type { TextPayload, TextRecord } from '#logic/records/record-text'
 import { PortableSchema } from '../portable-schema.ts'
 import { removeJsonLayout } from './file-rows.ts'
 

@@ -13,7 +13,7 @@ import {
   writeLargeParquetSql,
 } from '#broker/system/files/parquet'
 import { AppError } from '#contract/errors'
-import { classifySqlType, formatValueAsJson, quoteIdentifier } from '#contract/logic/sql/sql-text'
+import { classifySqlType, formatValueAsJson, quoteIdentifier } from '#logic/sql/sql-text'
 import type { Cell, FileRow, FileRows } from './file-rows.ts'
 
 /** DuckDB reads lines in buffers of twice the longest line, and of at least twice this size. */

@@ -1,16 +1,17 @@
 /** Finds the header and the types of a table in its first rows, for CSV and for workbooks. */
-import type { FileSource } from '#contract/copy'
+
+import { restoreCsvText } from '#broker/data/text/csv-text'
 import { AppError, refusal } from '#contract/errors'
-import { restoreCsvText } from '#contract/logic/text/csv-text'
-import { createSecondTableCheck } from '#contract/logic/text/second-table'
-import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#contract/logic/text/table-header'
+import type { FileSource } from '#contract/services/copy'
+import { createSecondTableCheck } from '#logic/files/second-table'
+import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#logic/files/table-header'
 import {
   describeTitleRows,
   filledWidth,
   isTotalRow,
   normalizeColumnName,
   type TableRow,
-} from '#contract/logic/text/text-table'
+} from '#logic/files/text-table'
 import { isTypedText } from './cell-type.ts'
 import { type ColumnReading, chooseReading } from './column-reading.ts'
 import { ColumnSums } from './column-sums.ts'

@@ -1,8 +1,9 @@
 /** Reads a text file of any size in pieces, in the chosen or the detected encoding. */
+
+import type { Encoding } from '#broker/data/text/text-encoding'
 import { AppError } from '#contract/errors'
-import { detectEncoding } from '#contract/logic/text/detect-encoding'
-import type { Encoding } from '#contract/logic/text/text-encoding'
-import { unwrapText } from '#contract/logic/text/text-file'
+import { detectEncoding } from '#logic/files/detect-encoding'
+import { unwrapText } from '#logic/files/text-file'
 import { decodeWithEscapes } from './escaped-bytes.ts'
 import type { InputFile } from './input-file.ts'
 

@@ -6,7 +6,7 @@
 import { ValueView } from '#broker/data/paths/value-view'
 import { readText } from '#broker/data/serde/text-decoder'
 import { refusal } from '#contract/errors'
-import { allowChoice } from '#contract/write-plan'
+import { allowChoice } from '#contract/types/write-plan'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import {
   createWordFinder,

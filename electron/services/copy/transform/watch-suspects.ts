@@ -1,5 +1,5 @@
 import { refusal } from '#contract/errors'
-import { allowChoice } from '#contract/write-plan'
+import { allowChoice } from '#contract/types/write-plan'
 import type { PartRule } from '../unused-rules.ts'
 import { findSuspects } from './compile-rule.ts'
 import type { Draft } from './draft.ts'

@@ -1,8 +1,8 @@
 /** The rules for the verdict of one partition. The first one that applies decides. */
 import { MINUTE_MS } from '#broker/base/units'
 import { numberOf, reaches } from '#contract/figure'
-import { BEHIND_SECONDS } from '#contract/logic/health/lag'
-import type { VerdictCause, VerdictKind } from '#contract/verdict'
+import type { VerdictCause, VerdictKind } from '#contract/types/verdict'
+import { BEHIND_SECONDS } from '#logic/health/lag'
 import type { PartitionDelay } from '../delays.ts'
 import { findOverdueMs, findValidityMs, isWithinStep } from './commit-habit.ts'
 import { type ConsumerProgress, MAX_COMMIT_PAUSE_MS } from './consumer-progress.ts'

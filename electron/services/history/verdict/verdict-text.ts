@@ -1,11 +1,11 @@
 /** The reason for a verdict, as a clause whose subject is the group. */
 import { assertNever } from '#broker/base/assert'
+import { formatRate } from '#broker/data/text/format-bytes'
+import { formatDuration } from '#broker/data/text/format-duration'
 import { type Figure, formatFigure } from '#contract/figure'
-import type { GroupStats } from '#contract/history'
-import { forecastText } from '#contract/logic/health/forecast-text'
-import { formatRate } from '#contract/logic/text/format-bytes'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import type { VerdictCause } from '#contract/verdict'
+import type { GroupStats } from '#contract/services/history'
+import type { VerdictCause } from '#contract/types/verdict'
+import { forecastText } from '#logic/health/forecast-text'
 import type { GroupProgress } from './progress.ts'
 
 /** After this time, more watching is not what is missing. */

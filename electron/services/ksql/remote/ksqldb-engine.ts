@@ -8,7 +8,7 @@ import {
   type Variables,
   withVariable,
 } from '#broker/ecosystem/ksql/index'
-import type { EngineJob, KsqlEvent, KsqlSource, KsqlStep } from '#contract/ksql'
+import type { EngineJob, KsqlEvent, KsqlSource, KsqlStep } from '#contract/services/ksql'
 import type { ConnectionId } from '#contract/values'
 import type { EngineClient } from '../../shared/engines/engine-client.ts'
 import { findCause } from '../../shared/engines/find-cause.ts'

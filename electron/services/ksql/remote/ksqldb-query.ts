@@ -13,8 +13,8 @@ import {
   type Variables,
 } from '#broker/ecosystem/ksql/index'
 import { AppError } from '#contract/errors'
-import type { KsqlEvent } from '#contract/ksql'
-import type { SqlColumn, SqlRow } from '#contract/sql'
+import type { KsqlEvent } from '#contract/services/ksql'
+import type { SqlColumn, SqlRow } from '#contract/services/sql'
 import type { EngineClient } from '../../shared/engines/engine-client.ts'
 import { toCell } from './json-cell.ts'
 import { SourceDescription } from './ksqldb-entities.ts'

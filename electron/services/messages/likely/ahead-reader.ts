@@ -5,8 +5,8 @@
  */
 import { type FetchedPartition, KafkaError, type OffsetRange } from '#broker'
 import { FetchedBatches } from '#broker/client/records/fetched-batches'
-import { type Span, spanAll } from '#contract/logic/records/offset-set'
-import type { ScanInput } from '#contract/messages'
+import type { ScanInput } from '#contract/services/messages'
+import { type Span, spanAll } from '#logic/records/offset-set'
 import type { ScanPlan } from '../../shared/records/scan-ranges.ts'
 import type { PartitionCursor } from '../scan-cursor.ts'
 import type { ScanRun } from '../scan-run.ts'

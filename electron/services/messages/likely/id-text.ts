@@ -1,5 +1,5 @@
 /** Compares the text of a search with the ids of a topic. It knows no format of ids, only their shape and their order. */
-import type { FilterTarget, RecordFilter } from '#contract/record-filter'
+import type { FilterTarget, RecordFilter } from '#contract/types/record-filter'
 
 /** A longer text is no id. */
 export const MAX_ID_CHARACTERS = 256

@@ -4,8 +4,8 @@
  */
 import { PayloadError } from '#broker/data/payload-error'
 import { varintSize, writeVarint } from '#broker/protocol/record'
-import { parseHexBytes } from '#contract/logic/records/hex-text'
-import { Partitioner } from '#contract/write-plan'
+import { Partitioner } from '#contract/types/write-plan'
+import { parseHexBytes } from '#logic/records/hex-text'
 import { PARTITIONERS } from '../../shared/cluster/key-partition.ts'
 import type { IdSample } from './id-samples.ts'
 import { fitToSamples, type SoughtId } from './id-text.ts'

@@ -2,7 +2,7 @@
  * Finds where an id that grows with time was written. It works with the medians of neighbouring samples, so single records can be
  * out of order, or refer to older ids.
  */
-import type { Span } from '#contract/logic/records/offset-set'
+import type { Span } from '#logic/records/offset-set'
 import type { IdSample } from './id-samples.ts'
 import { compareIds, fitToSamples, isNumber, placeBetween } from './id-text.ts'
 

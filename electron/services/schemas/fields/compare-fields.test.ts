@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
-import { foldFieldChanges } from '#contract/logic/changes/fold-field-changes'
-import { schemas } from '#contract/schemas'
+import { schemas } from '#contract/services/schemas'
+import { foldFieldChanges } from '#logic/changes/fold-field-changes'
 import { compareVersions } from './compare-fields.ts'
 
 function listChanges(type: 'AVRO' | 'JSON' | 'PROTOBUF', previous: unknown, next: unknown) {

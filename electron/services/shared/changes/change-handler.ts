@@ -1,12 +1,12 @@
 /** A change handler describes and applies one type of change. The `changes` service lists the handlers. */
 
 import type { Clock } from '#broker/base/clock'
-import type { Reassignment } from '#contract/balancer'
 import { type Caveat } from '#contract/caveat'
-import type { ChangePreview, ClusterChange } from '#contract/changes'
 import { type ImplementsArea } from '#contract/define'
-import type { OffsetsResult } from '#contract/offsets'
-import { type schemas } from '#contract/schemas'
+import type { Reassignment } from '#contract/services/balancer'
+import type { ChangePreview, ClusterChange } from '#contract/services/changes'
+import type { OffsetsResult } from '#contract/services/offsets'
+import { type schemas } from '#contract/services/schemas'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAddress, NewActivityEntry } from '../cluster/cluster-access.ts'
 import type { ClusterView } from '../cluster/cluster-view.ts'

@@ -2,10 +2,10 @@
 import { KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { INCONCLUSIVE_ERRORS, WithdrawnError } from '#broker/client/failures'
+import { asSentence } from '#broker/data/text/sentence'
 import { ServiceError } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../cluster/cluster-access.ts'
-import { asSentence } from '../runtime/sentence.ts'
 
 /**
  * Why an outcome is unknown:

@@ -2,7 +2,7 @@
  * The one view that all services have of the cluster of a connection. It is a Kafka client that also:
  *
  * - knows the rights of the login, and does not ask again for what was refused;
- * - shares the reads of a whole remote cluster among all callers, in rounds (`contract/logic/connections/refresh-pace.ts`).
+ * - shares the reads of a whole remote cluster among all callers, in rounds (`electron/logic/connections/refresh-pace.ts`).
  *
  * A change through the view makes it forget what it has read. A local cluster is always read afresh.
  */
@@ -22,9 +22,9 @@ import { addUnlistedBrokers } from '#broker/client/admin/placement-admin'
 import { SilentBrokerError } from '#broker/client/failures'
 import { addressOf } from '#broker/client/health/broker-monitor'
 import { metadata as metadataApi } from '#broker/protocol/generated/metadata'
-import type { SilentBroker } from '#contract/brokers'
 import { type Caveat, type ListSubject } from '#contract/caveat'
-import { type ClusterSize, computeRoundMs, nextRoundAtMs } from '#contract/logic/connections/refresh-pace'
+import type { SilentBroker } from '#contract/services/brokers'
+import { type ClusterSize, computeRoundMs, nextRoundAtMs } from '#logic/connections/refresh-pace'
 import { avoidRefusals, noteTopicRights, topicKey } from '../rights/avoid-refusals.ts'
 import { noteAnswers } from '../rights/note-answers.ts'
 import { Refusals } from '../rights/refusals.ts'

@@ -2,7 +2,7 @@
 import { crc32 } from 'node:zlib'
 import { partitionForKey } from '#broker'
 import { detectWindowFormat, windowSizeBytes } from '#broker/data/serde/formats/windowed-key'
-import { Partitioner } from '#contract/write-plan'
+import { Partitioner } from '#contract/types/write-plan'
 
 export const PARTITIONERS: Readonly<Record<Partitioner, (key: Buffer, partitionCount: number) => number>> = {
   murmur2: partitionForKey,

@@ -14,7 +14,7 @@ import {
   NetworkError,
 } from '#broker/base/network'
 import { BrokerStates, type StateChange } from '#broker/client/health/broker-states'
-import type { TrafficCount, TrafficPurpose } from '#contract/traffic'
+import type { TrafficCount, TrafficPurpose } from '#contract/types/traffic'
 
 /** The length of a frame, and the correlation id of a response. */
 const RESPONSE_HEAD_BYTES = 8

@@ -2,8 +2,8 @@
 
 import type { BrokerLogDirs, GroupListing, KafkaError } from '#broker'
 import { formatNames } from '#broker/data/text/format-names'
+import { formatInteger } from '#broker/data/text/format-number'
 import { type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
-import { formatInteger } from '#contract/logic/text/format-number'
 import { isRefusal } from '../rights/refusals.ts'
 import { formatItemError } from './cluster-access.ts'
 

@@ -2,7 +2,7 @@
 import { BroadcastChannel } from 'node:worker_threads'
 import { createClientRuntime, type KafkaClientOptions } from '#broker'
 import type { StateChange } from '#broker/client/health/broker-states'
-import type { TrafficCount, TrafficPurpose } from '#contract/traffic'
+import type { TrafficCount, TrafficPurpose } from '#contract/types/traffic'
 import type { ClusterAddress } from './cluster-access.ts'
 import { type CountTraffic, Link, type LinkOrder } from './link.ts'
 

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { AppError, type ErrorDetail } from '#contract/errors'
-import { decodeTextFile } from '#contract/logic/text/text-file'
+import { decodeTextFile } from '#logic/files/text-file'
 
 const MAX_FILE_BYTES = 2 * MIB
 

@@ -8,11 +8,11 @@
  */
 import { answersRemovedVersions, type ContainerOptions, type KafkaRelease } from '#broker'
 import { isIpv4Address } from '#broker/base/ip-address'
+import { plural } from '#broker/data/text/format-number'
 import { createContainerListener } from '#broker/launch/container-access'
 import type { DeploymentAccess, DeploymentReport } from '#broker/launch/deployment'
 import { SERVICE_NAMES, SERVICES } from '#broker/launch/start-services'
 import { type ListenerSettings, type ScramUser } from '#broker/server/cluster/node-security'
-import { plural } from '#contract/logic/text/format-number'
 import { type BrokerDefinition, listBrokerIds } from './broker-definition.ts'
 import type { DockerPlan } from './docker/docker-plan.ts'
 import { planContainerListener } from './docker/plan-container-listener.ts'

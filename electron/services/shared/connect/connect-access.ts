@@ -10,16 +10,16 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { listSecretParts } from '#broker/data/text/config-secrets'
 import { hideSecrets } from '#broker/ecosystem/connect/index'
-import { type ConnectorConfig, OWN_WORKER } from '#contract/connect'
 import { AppError } from '#contract/errors'
+import { type ConnectorConfig, OWN_WORKER } from '#contract/services/connect'
+import type { ConnectionId } from '#contract/values'
 import {
   CONNECTOR_MASK,
   describeRecipient,
   listSecrets,
   replaceSecrets,
   STORED_SECRET,
-} from '#contract/logic/connect/connector-secrets'
-import type { ConnectionId } from '#contract/values'
+} from '#logic/connect/connector-secrets'
 import type { SecretStore } from '../../../store/secret-store.ts'
 import type { ClusterAccess } from '../cluster/cluster-access.ts'
 import { ConnectClient, type ConnectEndpoint } from './connect-client.ts'

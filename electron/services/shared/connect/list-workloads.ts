@@ -1,7 +1,7 @@
 import type { AppServices } from '#contract'
-import { describeMissingRoles } from '#contract/logic/health/mirror-problems'
-import { findWorstProblem } from '#contract/logic/health/workload-problems'
 import type { ConnectionId } from '#contract/values'
+import { describeMissingRoles } from '#logic/health/mirror-problems'
+import { findWorstProblem } from '#logic/health/workload-problems'
 
 /** Lists the connectors of a worker with their problems. The source connector of a mirror stands for all three. */
 export async function listWorkloads(

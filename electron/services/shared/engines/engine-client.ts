@@ -1,11 +1,11 @@
 /** The HTTP client for ksqlDB, Flink's SQL Gateway and Flink's web UI. All methods throw `AppError`. */
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
+import { asSentence } from '#broker/data/text/sentence'
 import type { HttpEndpoint } from '#broker/system/http/http-client'
 import { ServiceClient } from '#broker/system/http/service-client'
 import type { ServiceError } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
-import { asSentence } from '../runtime/sentence.ts'
 import { fromServiceError } from '../runtime/service-failure.ts'
 import { findCause } from './find-cause.ts'
 

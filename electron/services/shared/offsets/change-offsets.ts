@@ -3,9 +3,9 @@
 import { clampInt64, type Int64, int64FromJson, int64ToJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import { formatNames } from '#broker/data/text/format-names'
-import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import type { OffsetsResult } from '#contract/offsets'
+import type { ClusterChange } from '#contract/services/changes'
+import type { OffsetsResult } from '#contract/services/offsets'
 import type { GroupPosition, GroupState, TopicPartition } from './group-positions.ts'
 
 export interface SavedOffset extends TopicPartition {

@@ -2,7 +2,7 @@
 import type { GroupDescription, KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
-import { sumLags } from '#contract/logic/health/lag'
+import { sumLags } from '#logic/health/lag'
 import { computeLag } from './group-offsets.ts'
 import { type GroupOffsets, readLogEnds, type UncommittedPartition } from './uncommitted.ts'
 

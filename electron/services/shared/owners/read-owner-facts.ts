@@ -3,7 +3,7 @@
 import type { KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { type Caveat, toFailureCaveat } from '#contract/caveat'
-import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import type { KsqlQuery, KsqlSource } from '#contract/services/ksql'
 import { listGroupsOfAllCoordinators } from '../cluster/missing-coordinators.ts'
 import { type ConnectClient } from '../connect/connect-client.ts'
 import { readWrittenTopics } from '../connect/read-written-topics.ts'

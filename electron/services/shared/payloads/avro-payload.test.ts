@@ -1,7 +1,7 @@
 /** Avro without a schema id, and descriptor sets, against bytes that Apache Avro's and Google's libraries wrote. */
 import avsc from 'avsc'
 import { describe, expect, it } from 'vitest'
-import type { AvroSchema } from '#contract/avro-schema'
+import type { AvroSchema } from '#contract/types/avro-schema'
 import samples from '../../../testing/plain-samples/samples.json' with { type: 'json' }
 import { readDescriptorSet } from '../../producing/read-descriptor-set.ts'
 import { tryEncodeText } from './encode-text.ts'

@@ -20,8 +20,8 @@ import { chooseAvroType, openPlainAvroCodec } from '#broker/data/serde/avro/plai
 import { type InnerParts, observeParts } from '#broker/data/serde/inner-bytes'
 import type { SchemaCodec } from '#broker/data/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/data/serde/schema-source'
-import type { AvroSchema } from '#contract/avro-schema'
-import { MAX_SCHEMA_FILE_CHARACTERS } from '#contract/proto-schema'
+import type { AvroSchema } from '#contract/types/avro-schema'
+import { MAX_SCHEMA_FILE_CHARACTERS } from '#contract/types/proto-schema'
 
 /** Each record repeats its schema, and a topic has few different ones. */
 const MAX_CACHED_SCHEMAS = 32

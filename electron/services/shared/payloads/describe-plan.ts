@@ -1,6 +1,6 @@
 /** Says what a `WritePlan` adds to the records that a user has typed. */
 import { advice, approximate, type Caveat } from '#contract/caveat'
-import type { PartPlan, SpringType, WritePlan } from '#contract/write-plan'
+import type { PartPlan, SpringType, WritePlan } from '#contract/types/write-plan'
 import { describePlacement } from './key-placer.ts'
 import { SPRING_HEADERS } from './required-headers.ts'
 import type { PayloadPart } from './schema-payload.ts'

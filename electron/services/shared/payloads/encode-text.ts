@@ -12,7 +12,7 @@ import type { SchemaCodec } from '#broker/data/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/data/serde/schema-source'
 import { readSchemaFrame, withSchemaFrame } from '#broker/protocol/schema-frame'
 import { TimeLimitError, TimeLimiter } from '#broker/system/threads/time-limit'
-import type { DecodedFormat } from '#contract/payload-formats'
+import type { DecodedFormat } from '#contract/types/payload-formats'
 import { encodeAs } from './payload-format.ts'
 
 /** Time limit for the validation of one payload. */

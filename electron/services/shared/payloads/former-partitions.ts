@@ -1,7 +1,7 @@
 /** Finds where a key can be in the part of a topic that a search has not read. Adding partitions moves no record. */
 import type { KafkaClient } from '#broker'
 import { KIB } from '#broker/base/units'
-import type { Placement } from '#contract/write-plan'
+import type { Placement } from '#contract/types/write-plan'
 import { type KeySample, PARTITIONERS } from '../cluster/key-partition.ts'
 import { readNewest } from './topic-sample.ts'
 

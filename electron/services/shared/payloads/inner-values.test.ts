@@ -9,7 +9,7 @@ import { readBatchHeader } from '#broker/protocol/record-batch'
 import { encodeBatch, forEachRecord } from '#broker/protocol/record-batch-records'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
-import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
+import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 import {
   anyField,
   avroEvent,

@@ -7,7 +7,7 @@ import { murmur2 } from '#broker'
 import { assert } from '#broker/base/assert'
 import { advice, type Caveat } from '#contract/caveat'
 import { refusal } from '#contract/errors'
-import { Partitioner, type Placement, type WritePlan } from '#contract/write-plan'
+import { Partitioner, type Placement, type WritePlan } from '#contract/types/write-plan'
 import { detectPartitioner, MIN_KEYS, PARTITIONERS } from '../cluster/key-partition.ts'
 import type { TopicSample } from './topic-sample.ts'
 

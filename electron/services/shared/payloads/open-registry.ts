@@ -3,11 +3,11 @@ import { systemRuntime } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { toConfluentUrl } from '#broker/client/registry/apicurio-url'
 import { RegistryClient, type RegistryEndpoint } from '#broker/client/registry/registry-client'
+import { asSentence } from '#broker/data/text/sentence'
 import type { HttpClient } from '#broker/system/http/http-client'
 import type { ServiceOptions } from '#broker/system/http/service-client'
 import type { ServiceError } from '#broker/system/http/service-error'
 import { AppError, type AppErrorCode } from '#contract/errors'
-import { asSentence } from '../runtime/sentence.ts'
 import { ERROR_CODE_BY_FAILURE } from '../runtime/service-failure.ts'
 
 const ERROR_CODE_BY_STATUS: Readonly<Record<number, AppErrorCode>> = {

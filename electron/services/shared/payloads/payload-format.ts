@@ -22,9 +22,14 @@ import { openPlainProtobufCodec } from '#broker/data/serde/protobuf/protobuf-cod
 import type { SchemaCodec } from '#broker/data/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/data/serde/schema-source'
 import { isJson, readText } from '#broker/data/serde/text-decoder'
-import type { AvroSchema } from '#contract/avro-schema'
-import { type CodecFormat, FORMATS, type FormatName, type PayloadFormat } from '#contract/payload-formats'
-import type { ProtoSchema } from '#contract/proto-schema'
+import type { AvroSchema } from '#contract/types/avro-schema'
+import {
+  type CodecFormat,
+  FORMATS,
+  type FormatName,
+  type PayloadFormat,
+} from '#contract/types/payload-formats'
+import type { ProtoSchema } from '#contract/types/proto-schema'
 import { openAvroSchema, readContainer } from './avro-payload.ts'
 import { type DecoderContext, isDecoder, openDecoder } from './decoder-plugin.ts'
 import { type DecodedPayload, decodeWithCodec } from './schema-payload.ts'

@@ -24,7 +24,7 @@ import type { SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
 import { readMessageName } from '#broker/data/serde/vendor-frame'
 import type { RecordView } from '#broker/protocol/record'
 import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import type { PayloadFormat, PayloadFormats } from '#contract/payload-formats'
+import type { PayloadFormat, PayloadFormats } from '#contract/types/payload-formats'
 import { type DecoderContext, isDecoder } from './decoder-plugin.ts'
 import {
   decodeAs,

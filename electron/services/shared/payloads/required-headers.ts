@@ -3,7 +3,7 @@
 import { findJsonRoot, listJsonChildren } from '#broker/data/paths/json-outline'
 import { isJson } from '#broker/data/serde/text-decoder'
 import { formatNames } from '#broker/data/text/format-names'
-import type { PartPlan, SpringType } from '#contract/write-plan'
+import type { PartPlan, SpringType } from '#contract/types/write-plan'
 import type { PayloadPart } from './schema-payload.ts'
 import type { SampledRecord } from './topic-sample.ts'
 

@@ -11,8 +11,8 @@ import { MASK } from '#broker/data/text/mask'
 import type { RecordHeader } from '#broker/protocol/record'
 import type { Caveat } from '#contract/caveat'
 import { AppError, type Choice, refusal } from '#contract/errors'
-import type { PayloadInput } from '#contract/producing'
-import { type Allowance, allowChoice, type WritePlan } from '#contract/write-plan'
+import type { PayloadInput } from '#contract/services/producing'
+import { type Allowance, allowChoice, type WritePlan } from '#contract/types/write-plan'
 import {
   BLIND,
   describeEncodingGuess,

@@ -1,9 +1,10 @@
 /** What the configs of a topic do to a record: whether the broker accepts it, and whether retention keeps it. */
+
+import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatDuration } from '#broker/data/text/format-duration'
 import { readRetention, toLimit } from '#broker/model/topic-retention'
 import { type Choice, refusal } from '#contract/errors'
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { type Allowance, allowChoice, type TopicConfigs } from '#contract/write-plan'
+import { type Allowance, allowChoice, type TopicConfigs } from '#contract/types/write-plan'
 
 /** The configs that a plan carries. */
 export const RULE_CONFIGS = [

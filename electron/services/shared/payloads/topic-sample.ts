@@ -11,7 +11,7 @@ import {
 import { KIB } from '#broker/base/units'
 import { RecordView } from '#broker/protocol/record'
 import { AppError } from '#contract/errors'
-import type { TopicConfigs } from '#contract/write-plan'
+import type { TopicConfigs } from '#contract/types/write-plan'
 import { toOperations } from '../rights/rights.ts'
 
 /** Timeout for a whole produce call. */

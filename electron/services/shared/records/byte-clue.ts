@@ -10,11 +10,11 @@
  * `byte-clue.test.ts` compares the answers with a full decode.
  */
 import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
-import { findSearchAnchor } from '#contract/logic/filter/escaped-text'
-import { listByteTexts, parseHexBytes, parseIdBytes } from '#contract/logic/records/hex-text'
-import { SECONDS_PATTERN } from '#contract/logic/time/parse-duration'
-import type { RecordFilter } from '#contract/record-filter'
+import { SECONDS_PATTERN } from '#broker/data/time/parse-duration'
+import type { RecordFilter } from '#contract/types/record-filter'
+import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
+import { findSearchAnchor } from '#logic/filter/escaped-text'
+import { listByteTexts, parseHexBytes, parseIdBytes } from '#logic/records/hex-text'
 import type { Storage } from '../payloads/record-decoder.ts'
 import { compileAsciiSearch, compileByteSearch } from './byte-search.ts'
 

@@ -1,7 +1,7 @@
 /** Searches for a text in UTF-8 bytes. */
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { compileSpellingSearch, findSearchAnchor } from '#contract/logic/filter/escaped-text'
-import { foldCase } from '#contract/logic/filter/letter-case'
+import { compileSpellingSearch, findSearchAnchor } from '#logic/filter/escaped-text'
+import { foldCase } from '#logic/filter/letter-case'
 
 /** Returns the position of the first match, or -1. */
 export type ByteSearch = (bytes: Buffer) => number

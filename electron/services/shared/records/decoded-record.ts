@@ -1,6 +1,6 @@
 import { RecordView } from '#broker/protocol/record'
 import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
 import { formatHex, isUtf8 } from '../payloads/payload-format.ts'
 import { RecordDecoder, type TopicFormats } from '../payloads/record-decoder.ts'
 import type { PayloadWithDecoder, Schemas } from '../payloads/schema-matcher.ts'

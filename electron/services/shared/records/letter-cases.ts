@@ -5,9 +5,9 @@
 import { type PathOptions, ValueView } from '#broker/data/paths/value-view'
 import { quoteValue } from '#broker/data/text/quoted-text'
 import { type Choice, refusal } from '#contract/errors'
-import { foldCase, isMixedCaseId } from '#contract/logic/filter/letter-case'
-import type { RecordFilter } from '#contract/record-filter'
-import { allowChoice } from '#contract/write-plan'
+import type { RecordFilter } from '#contract/types/record-filter'
+import { allowChoice } from '#contract/types/write-plan'
+import { foldCase, isMixedCaseId } from '#logic/filter/letter-case'
 
 /** It changes the selection, so only a copy that has not started can take this choice. */
 export const MATCH_CASE: Choice = { label: 'Match case', option: 'caseSensitive', value: true }

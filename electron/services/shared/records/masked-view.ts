@@ -2,7 +2,7 @@ import { LONG_BYTES } from '#broker/base/units'
 import type { MaskContext, Masker } from '#broker/data/masking/masker'
 import { MASK } from '#broker/data/text/mask'
 import { RecordView } from '#broker/protocol/record'
-import { readInteger } from '#contract/logic/records/hex-text'
+import { readInteger } from '#logic/records/hex-text'
 import type { PayloadPart } from '../payloads/schema-payload.ts'
 import { DecodedRecord } from './decoded-record.ts'
 

@@ -10,8 +10,8 @@ import {
 import { assert } from '#broker/base/assert'
 import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
-import { OffsetSet, type Span, spanAll } from '#contract/logic/records/offset-set'
-import type { ScanInput, ScannedLog, ScanRange } from '#contract/messages'
+import type { ScanInput, ScannedLog, ScanRange } from '#contract/services/messages'
+import { OffsetSet, type Span, spanAll } from '#logic/records/offset-set'
 import type { OffsetSource } from '../cluster/outage.ts'
 
 /** Timeout of the offset lookups. */

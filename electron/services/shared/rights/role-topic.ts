@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import { AppError } from '#contract/errors'
-import { Role } from '#contract/roles'
+import { Role } from '#contract/services/roles'
 import type { ChangeContext } from '../changes/change-handler.ts'
 import { createTopics } from '../changes/create-topic.ts'
 import { isRefusal } from './refusals.ts'

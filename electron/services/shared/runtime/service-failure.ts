@@ -1,6 +1,6 @@
+import { asSentence } from '#broker/data/text/sentence'
 import type { ServiceError, ServiceFailure } from '#broker/system/http/service-error'
 import { AppError, type AppErrorCode } from '#contract/errors'
-import { asSentence } from './sentence.ts'
 
 export const ERROR_CODE_BY_FAILURE: Readonly<Record<ServiceFailure, AppErrorCode>> = {
   unreachable: 'not-connected',

@@ -5,8 +5,8 @@
 
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
+import { asSentence } from '#broker/data/text/sentence'
 import { type Caveat, toFailureCaveat, type WithCaveats } from '#contract/caveat'
-import { asSentence } from './sentence.ts'
 
 /** How long a call waits for a source. The read continues, and a later call gets its answer. */
 const MAX_WAIT_MS = 600

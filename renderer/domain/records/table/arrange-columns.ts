@@ -1,6 +1,7 @@
 /** Changes the order and the visibility of the columns in a layout. */
-import { fieldColumnId } from '#contract/logic/records/cells'
-import { MAX_FIELD_COLUMNS, type RecordLayout } from '#contract/views'
+
+import { MAX_FIELD_COLUMNS, type RecordLayout } from '#contract/services/views'
+import { fieldColumnId } from '#logic/records/cells'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import type { FieldPath } from './field-catalog.ts'
 

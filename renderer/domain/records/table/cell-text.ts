@@ -1,9 +1,9 @@
 /** The text of a cell, on the screen and in a spreadsheet. */
 
 import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/data/paths/json-outline'
-import type { Cell } from '#contract/logic/records/cells'
-import { parseInstant } from '#contract/logic/records/sort-records'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
+import type { Cell } from '#logic/records/cells'
+import { parseInstant } from '#logic/records/sort-records'
 import { formatDateTime, type TimeZone } from '../../../lib/format-time.ts'
 import type { PlainValue } from '../../../lib/sheet-text.ts'
 

@@ -1,14 +1,14 @@
 /** Finds the fields of a value that get a column: those of `listOpenedFields`, and the leaves inside them. */
 
 import { ValueView } from '#broker/data/paths/value-view'
+import { MAX_FIELD_COLUMNS } from '#contract/services/views'
 import {
   type Cell,
   type CellPayload,
   listOpenedFields,
   type OpenedField,
   readFieldCell,
-} from '#contract/logic/records/cells'
-import { MAX_FIELD_COLUMNS } from '#contract/views'
+} from '#logic/records/cells'
 
 /** An object at this depth is one column. */
 const MAX_DEPTH = 6

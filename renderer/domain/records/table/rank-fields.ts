@@ -3,8 +3,8 @@
  * chooses among fields of one kind, and the names of its parents do not count.
  */
 import { MASK } from '#broker/data/text/mask'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
-import type { Cell } from '#contract/logic/records/cells'
+import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
+import type { Cell } from '#logic/records/cells'
 
 export interface SampledField {
   readonly id: string

@@ -1,8 +1,8 @@
 /** The table of records outside the message browser. It has the browser's columns, and those that its page adds. */
 import { useCallback, useMemo, useState } from 'react'
-import { createRecordSorter } from '#contract/logic/records/sort-records'
-import type { RecordPreview } from '#contract/messages'
-import { DEFAULT_RECORD_LAYOUT, type RecordLayout } from '#contract/views'
+import type { RecordPreview } from '#contract/services/messages'
+import { DEFAULT_RECORD_LAYOUT, type RecordLayout } from '#contract/services/views'
+import { createRecordSorter } from '#logic/records/sort-records'
 import { type Column, isColumnVisible, type Sort } from '../../../ui/data-table/columns.ts'
 import { DataTable, type DataTableProps } from '../../../ui/data-table/data-table.tsx'
 import type { Sheet } from '../../../ui/data-table/sheet.ts'

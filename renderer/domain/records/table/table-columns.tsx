@@ -1,9 +1,9 @@
 /** The columns of the records table: the position, the time, the key, and one for each field. */
 
-import { pathText } from '#contract/logic/filter/condition'
-import { columnName, compileCellReader, listFields, readFieldCell } from '#contract/logic/records/cells'
-import type { RecordPreview } from '#contract/messages'
+import type { RecordPreview } from '#contract/services/messages'
 import { MAX_DATE_MS } from '#contract/values'
+import { pathText } from '#logic/filter/condition'
+import { columnName, compileCellReader, listFields, readFieldCell } from '#logic/records/cells'
 import { formatIso, type TimeZone } from '../../../lib/format-time.ts'
 import type { PlainValue } from '../../../lib/sheet-text.ts'
 import type { Column } from '../../../ui/data-table/columns.ts'

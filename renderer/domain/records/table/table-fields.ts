@@ -1,8 +1,8 @@
 /** Joins the fields of the loaded records, their schemas and the user's layout into the field columns. */
 
-import type { DeclaredField } from '#contract/declared-field'
-import { fieldColumnId } from '#contract/logic/records/cells'
-import type { SavedView } from '#contract/views'
+import type { SavedView } from '#contract/services/views'
+import type { DeclaredField } from '#contract/types/declared-field'
+import { fieldColumnId } from '#logic/records/cells'
 import {
   type FieldPath,
   MIN_ID_LENGTH,

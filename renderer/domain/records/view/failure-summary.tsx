@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
+import type { RecordDetail } from '#contract/services/messages'
 import {
   isStackTraceHeader,
   type RootCause,
   readRootCause,
   shortenClassName,
-} from '#contract/logic/records/stack-trace'
-import type { RecordDetail } from '#contract/messages'
+} from '#logic/records/stack-trace'
 import { MarkedText, NO_MARKS } from './marked-text.tsx'
 
 /** The stack trace below has the rest of a longer message. */

@@ -2,7 +2,7 @@
 
 import { ValueView } from '#broker/data/paths/value-view'
 import { findEnvelope } from '#broker/data/paths/wrappers'
-import { pathText } from '#contract/logic/filter/condition'
+import { pathText } from '#logic/filter/condition'
 
 /** A record as text. A null is a missing key, a tombstone, or a header without a value. */
 export interface TextRecord {

@@ -1,7 +1,7 @@
 /** Draws a part of a text with its matches. A UUID, a time and a frame of a stack trace each stay on one line. */
 import { Fragment, type ReactNode } from 'react'
-import { isFrame } from '#contract/logic/records/stack-trace'
-import type { Match } from '#contract/logic/records/text-matches'
+import { isFrame } from '#logic/records/stack-trace'
+import type { Match } from '#logic/records/text-matches'
 
 /** The matches in one text, in order, and the one to which the view scrolls. */
 export interface Marks {

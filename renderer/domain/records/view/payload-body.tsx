@@ -1,8 +1,8 @@
 /** Draws a key, a value or a header in the form that `record-texts.ts` has chosen. */
 import { Download } from 'lucide-react'
 import { useState } from 'react'
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import type { Payload } from '#contract/messages'
+import { formatBytes } from '#broker/data/text/format-bytes'
+import type { Payload } from '#contract/services/messages'
 import { saveFile } from '../../../lib/save-file.ts'
 import { IconButton, LinkButton } from '../../../ui/button.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'

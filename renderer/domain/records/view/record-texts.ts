@@ -3,16 +3,16 @@
 import { LONG_BYTES } from '#broker/base/units'
 import { findJsonValue } from '#broker/data/paths/json-outline'
 import { openEnvelope } from '#broker/data/paths/wrappers'
-import { readHeaderNumber } from '#contract/logic/records/header-number'
-import { readInteger } from '#contract/logic/records/hex-text'
-import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'
-import { indentXml, looksLikeXml } from '#contract/logic/records/xml-text'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
   type Payload,
   type RecordDetail,
   type RecordMatch,
-} from '#contract/messages'
+} from '#contract/services/messages'
+import { readHeaderNumber } from '#logic/records/header-number'
+import { readInteger } from '#logic/records/hex-text'
+import { findMatches, type Match, toSearchSource } from '#logic/records/text-matches'
+import { indentXml, looksLikeXml } from '#logic/records/xml-text'
 import { decodeUtf8 } from '../../../lib/bytes.ts'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
 import { showLetters } from '../json-tree.tsx'

@@ -1,9 +1,9 @@
 /** Shows a whole record in one scroll: key, value and headers. Ctrl+F finds a text in them, also in folded parts. */
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
-import { looksLikeXml } from '#contract/logic/records/xml-text'
-import { formatInteger } from '#contract/logic/text/format-number'
-import type { RecordDetail, RecordPreview } from '#contract/messages'
+import { formatInteger } from '#broker/data/text/format-number'
+import type { RecordDetail, RecordPreview } from '#contract/services/messages'
+import { looksLikeXml } from '#logic/records/xml-text'
 import { isLetterKey } from '../../../lib/keys.ts'
 import { IconButton, LinkButton } from '../../../ui/button.tsx'
 import { Name } from '../../../ui/name/name.tsx'

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import type { RecordPreview } from '#contract/messages'
+import type { RecordPreview } from '#contract/services/messages'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { Skeleton } from '../../../ui/skeleton.tsx'

@@ -2,6 +2,7 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { z } from 'zod'
+import { plural } from '#broker/data/text/format-number'
 import {
   ACL_WILDCARD,
   type Acl,
@@ -10,9 +11,8 @@ import {
   listPrincipals,
   MAX_MATRIX_CELLS,
   resourceNoun,
-} from '#contract/acls'
-import { plural } from '#contract/logic/text/format-number'
-import { isPlumbing } from '#contract/topics'
+} from '#contract/services/acls'
+import { isPlumbing } from '#contract/services/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acls/acl-queries.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

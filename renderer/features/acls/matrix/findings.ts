@@ -8,7 +8,7 @@ import {
   type ListedAcls,
   resourceText,
   toKafkaCliName,
-} from '#contract/acls'
+} from '#contract/services/acls'
 
 export interface Finding {
   readonly kind: 'Too wide' | 'Contradicting' | 'Unused'

@@ -1,6 +1,7 @@
 /** Chooses the rows and columns of the matrix, which has room for only a part of a large cluster. */
-import { ACL_WILDCARD, type Acl } from '#contract/acls'
-import { matchesFilter } from '#contract/logic/text/list-filter'
+
+import { matchesFilter } from '#broker/data/text/list-filter'
+import { ACL_WILDCARD, type Acl } from '#contract/services/acls'
 
 export interface Axes {
   readonly names: readonly string[]

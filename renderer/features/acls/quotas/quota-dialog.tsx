@@ -1,12 +1,12 @@
 import { useState } from 'react'
-import { parseQuota } from '#contract/logic/access/parse-quota'
 import {
   type EntityQuotas,
   entityKey,
   formatQuotaEntity,
   type QuotaEntity,
   QuotaName,
-} from '#contract/quotas'
+} from '#contract/services/quotas'
+import { parseQuota } from '#logic/access/parse-quota'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { TextField } from '../../../ui/text-field.tsx'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { parseQuota } from '#contract/logic/access/parse-quota'
-import type { QuotaEntity } from '#contract/quotas'
+import type { QuotaEntity } from '#contract/services/quotas'
+import { parseQuota } from '#logic/access/parse-quota'
 import { createQuotaResolver, formatQuotaForInput } from './quota-values.ts'
 
 const RATE = 'producer_byte_rate'

@@ -1,9 +1,9 @@
 /** Formats and parses quota values, and finds the quota that applies to a client. */
 
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import { formatInteger } from '#contract/logic/text/format-number'
-import { formatTypedNumber, readSize } from '#contract/logic/text/read-amount'
-import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/quotas'
+import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatInteger } from '#broker/data/text/format-number'
+import { formatTypedNumber, readSize } from '#broker/data/text/read-amount'
+import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/services/quotas'
 
 export const QUOTA_TEXTS: Readonly<Record<QuotaName, { readonly label: string; readonly help: string }>> = {
   producer_byte_rate: { label: 'Produce', help: 'Bytes per second, such as 5 MiB' },

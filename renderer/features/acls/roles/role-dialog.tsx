@@ -1,8 +1,8 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
-import { OPERATIONS_BY_RESOURCE_TYPE, toKafkaCliName, toPrincipal } from '#contract/acls'
-import { ClusterChange } from '#contract/changes'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
+import { OPERATIONS_BY_RESOURCE_TYPE, toKafkaCliName, toPrincipal } from '#contract/services/acls'
+import { ClusterChange } from '#contract/services/changes'
 import {
   findRoleProblem,
   formatRole,
@@ -12,7 +12,7 @@ import {
   type RoleBinding,
   type RoleDefinition,
   RoleResourceType,
-} from '#contract/roles'
+} from '#contract/services/roles'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'

@@ -1,8 +1,14 @@
 import type { UseQueryResult } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import type { Acl } from '#contract/acls'
-import { plural } from '#contract/logic/text/format-number'
-import { countRoleDrift, expandRole, formatBindings, formatPermissions, type Role } from '#contract/roles'
+import { plural } from '#broker/data/text/format-number'
+import type { Acl } from '#contract/services/acls'
+import {
+  countRoleDrift,
+  expandRole,
+  formatBindings,
+  formatPermissions,
+  type Role,
+} from '#contract/services/roles'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

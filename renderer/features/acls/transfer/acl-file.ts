@@ -1,9 +1,9 @@
 /** Formats and parses ACLs as CSV, JSON and kafka-acls.sh commands. */
-import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/acls'
-import { parseAclCommands } from '#contract/logic/access/parse-acl-commands'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
-import { type CsvForm, formatCsvText } from '#contract/logic/text/csv-text'
-import { lineNumberAt, parseJsonFile, unwrapText } from '#contract/logic/text/text-file'
+
+import { type CsvForm, formatCsvText } from '#broker/data/text/csv-text'
+import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/services/acls'
+import { parseAclCommands } from '#logic/access/parse-acl-commands'
+import { lineNumberAt, parseJsonFile, unwrapText } from '#logic/files/text-file'
 import {
   cellText,
   checkRowWidth,
@@ -11,7 +11,8 @@ import {
   filledWidth,
   normalizeColumnName,
   readTable,
-} from '#contract/logic/text/text-table'
+} from '#logic/files/text-table'
+import { formatShellCommand } from '#logic/shell/shell-command'
 
 export type AclFormat = 'csv' | 'json' | 'sh'
 

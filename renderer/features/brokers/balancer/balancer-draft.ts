@@ -1,7 +1,7 @@
 /** What the user has chosen on the balancer's page. It survives a restart. */
 import { z } from 'zod'
-import { Assignment, BalanceRequest, Pace } from '#contract/balancer'
-import { DEFAULT_PACE } from '#contract/logic/changes/reassignment'
+import { Assignment, BalanceRequest, Pace } from '#contract/services/balancer'
+import { DEFAULT_PACE } from '#logic/changes/reassignment'
 import { usePageState } from '../../../navigation/page-state.ts'
 
 const Draft = BalanceRequest.omit({ task: true }).extend({

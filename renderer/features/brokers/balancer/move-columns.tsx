@@ -1,5 +1,5 @@
-import type { Move } from '#contract/balancer'
-import { addedBy } from '#contract/logic/changes/reassignment'
+import type { Move } from '#contract/services/balancer'
+import { addedBy } from '#logic/changes/reassignment'
 import { brokerColor } from '../../../domain/cluster/broker-chip.tsx'
 import { TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { Bytes, Count } from '../../../domain/values/values.tsx'

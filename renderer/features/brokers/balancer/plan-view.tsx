@@ -1,7 +1,10 @@
 import { keepPreviousData, skipToken, useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import type { BalancePlan, BalanceRequest } from '#contract/balancer'
+import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { formatInteger, plural } from '#broker/data/text/format-number'
 import { listMessages } from '#contract/caveat'
+import type { BalancePlan, BalanceRequest } from '#contract/services/balancer'
 import {
   addedBy,
   bytesToCopy,
@@ -9,10 +12,7 @@ import {
   toReassignChange,
   toWaves,
   writeReassignmentFile,
-} from '#contract/logic/changes/reassignment'
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
+} from '#logic/changes/reassignment'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
+import { plural } from '#broker/data/text/format-number'
 import type { AppReader } from '#contract'
-import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

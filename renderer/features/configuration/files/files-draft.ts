@@ -1,6 +1,6 @@
 /** The open files. All connections share them, because the same files go to one cluster after the other. */
 import { z } from 'zod'
-import { listSecrets } from '#contract/logic/connect/connector-secrets'
+import { listSecrets } from '#logic/connect/connector-secrets'
 import { createStore, type Store } from '../../../lib/create-store.ts'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 

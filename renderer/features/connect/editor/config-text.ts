@@ -2,8 +2,8 @@
 
 import { stringify } from 'yaml'
 import { parseJsonNode } from '#broker/data/json/json-node'
-import type { ConnectorConfig } from '#contract/connect'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import type { ConnectorConfig } from '#contract/services/connect'
+import { formatShellCommand } from '#logic/shell/shell-command'
 
 export function formatConfig(config: ConnectorConfig): string {
   return JSON.stringify(config, null, 2)

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { ADD_PLUGIN_PHRASES } from '#broker/model/fixed-phrases'
-import { suggestPlugin } from '#contract/logic/connect/tested-plugins'
+import { suggestPlugin } from '#logic/connect/tested-plugins'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Notice } from '../../../ui/notice.tsx'

@@ -1,5 +1,5 @@
-import type { ConnectorConfig } from '#contract/connect'
-import { listChangedSettings } from '#contract/logic/connect/connector-secrets'
+import type { ConnectorConfig } from '#contract/services/connect'
+import { listChangedSettings } from '#logic/connect/connector-secrets'
 
 /** Applies the edits that lead from `base` to `draft` to the current config, which another client can have changed. */
 export function mergeDraft({ base, draft, current }: Record<'base' | 'draft' | 'current', ConnectorConfig>) {

@@ -2,8 +2,8 @@
 
 import { useRef, useState } from 'react'
 import { z } from 'zod'
-import { ConnectorConfig } from '#contract/connect'
-import { maskSecrets, withSettings } from '#contract/logic/connect/connector-secrets'
+import { ConnectorConfig } from '#contract/services/connect'
+import { maskSecrets, withSettings } from '#logic/connect/connector-secrets'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { useConnectCluster } from '../connect-cluster.ts'
 import { formatConfig, parseConfig } from './config-text.ts'

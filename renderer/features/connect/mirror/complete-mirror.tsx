@@ -1,5 +1,5 @@
-import { describeMissingRoles } from '#contract/logic/health/mirror-problems'
-import type { Mirror, MirrorAddress } from '#contract/mirror'
+import type { Mirror, MirrorAddress } from '#contract/services/mirror'
+import { describeMissingRoles } from '#logic/health/mirror-problems'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Button } from '../../../ui/button.tsx'

@@ -1,4 +1,4 @@
-import { MirrorSpec } from '#contract/mirror'
+import { MirrorSpec } from '#contract/services/mirror'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
 import { LinkButton } from '../../../ui/button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'

@@ -1,10 +1,10 @@
 /** The small parts that the pages of a mirror share. */
 import { ArrowRight, ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { describeMissingRoles } from '#contract/logic/health/mirror-problems'
-import { plural } from '#contract/logic/text/format-number'
-import type { Mirror, MirrorSide } from '#contract/mirror'
+import { plural } from '#broker/data/text/format-number'
+import type { Mirror, MirrorSide } from '#contract/services/mirror'
 import type { ConnectionId } from '#contract/values'
+import { describeMissingRoles } from '#logic/health/mirror-problems'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
 import { connectionColor } from '../../../domain/connection/environment.ts'
 import { useServiceHealth } from '../../../domain/health/use-cluster-health.ts'

@@ -1,9 +1,9 @@
 /** The form of a new mirror. It survives a restart, without the passwords in its further settings. */
 import { useState } from 'react'
 import { z } from 'zod'
-import { CONNECTOR_MASK, listSecrets } from '#contract/logic/connect/connector-secrets'
-import { MirrorSpec } from '#contract/mirror'
+import { MirrorSpec } from '#contract/services/mirror'
 import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { CONNECTOR_MASK, listSecrets } from '#logic/connect/connector-secrets'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { useConnectCluster } from '../connect-cluster.ts'

@@ -1,7 +1,7 @@
 import { useQueries } from '@tanstack/react-query'
 import { useState } from 'react'
 import { partitionKey } from '#broker/base/partition-key'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { Button } from '../../../ui/button.tsx'

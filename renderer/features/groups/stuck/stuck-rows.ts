@@ -1,9 +1,9 @@
 /** Chooses and orders the partitions whose records the tab shows. */
 import { partitionKey } from '#broker/base/partition-key'
 import type { AppReader } from '#contract'
-import type { GroupDetail, GroupPartition } from '#contract/groups'
+import type { GroupDetail, GroupPartition } from '#contract/services/groups'
+import type { PartitionVerdict, VerdictCause } from '#contract/types/verdict'
 import type { ConnectionId } from '#contract/values'
-import type { PartitionVerdict, VerdictCause } from '#contract/verdict'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 

@@ -1,11 +1,11 @@
 /** The sentences of "Why stuck?". They say what is known, and never which record is the cause. */
 
 import { HOUR_MS } from '#broker/base/units'
-import type { MemberSpan } from '#contract/history'
-import { capitalize } from '#contract/logic/health/forecast-text'
-import { plural } from '#contract/logic/text/format-number'
-import { isMarked, type WaitingRecord } from '#contract/recovery'
-import type { GroupVerdict, VerdictKind } from '#contract/verdict'
+import { plural } from '#broker/data/text/format-number'
+import type { MemberSpan } from '#contract/services/history'
+import { isMarked, type WaitingRecord } from '#contract/services/recovery'
+import type { GroupVerdict, VerdictKind } from '#contract/types/verdict'
+import { capitalize } from '#logic/health/forecast-text'
 
 const HEADLINES: Readonly<Record<VerdictKind, string>> = {
   stuck: 'The group is stuck',

@@ -1,4 +1,4 @@
-import type { Experiment, Load } from '#contract/experiments'
+import type { Experiment, Load } from '#contract/services/experiments'
 
 export const SAFE_LOAD: Load = { acks: 'all', isIdempotent: true, minInSyncReplicas: 2 }
 

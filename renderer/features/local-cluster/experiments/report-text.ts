@@ -1,5 +1,5 @@
-import type { Fault, Load, RunResult } from '#contract/experiments'
-import { plural } from '#contract/logic/text/format-number'
+import { plural } from '#broker/data/text/format-number'
+import type { Fault, Load, RunResult } from '#contract/services/experiments'
 
 export const FAULT_LABELS: Readonly<Record<Fault, string>> = {
   killLeader: 'Kill the leader (lose its rack)',

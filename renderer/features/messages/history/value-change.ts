@@ -2,8 +2,8 @@
 
 import { findJsonRoot } from '#broker/data/paths/json-outline'
 import { findWrappedPath, listChildren, openEnvelope } from '#broker/data/paths/wrappers'
-import { type Cell, readFieldCell } from '#contract/logic/records/cells'
-import type { PayloadPreview } from '#contract/messages'
+import type { PayloadPreview } from '#contract/services/messages'
+import { type Cell, readFieldCell } from '#logic/records/cells'
 import { rankFields } from '../../../domain/records/table/rank-fields.ts'
 import { type FieldChange, listDifferences } from '../../../domain/records/view/list-changes.ts'
 

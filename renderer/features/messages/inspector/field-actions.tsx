@@ -1,4 +1,4 @@
-import { fieldCondition } from '#contract/logic/filter/condition'
+import { fieldCondition } from '#logic/filter/condition'
 import { useFilterActions } from '../filter-actions.ts'
 
 export interface FieldActionsProps {

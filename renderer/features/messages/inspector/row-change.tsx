@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { plural } from '#contract/logic/text/format-number'
-import type { Payload } from '#contract/messages'
+import { plural } from '#broker/data/text/format-number'
+import type { Payload } from '#contract/services/messages'
 import { showLetters } from '../../../domain/records/json-tree.tsx'
 import { MarkedText, NO_MARKS } from '../../../domain/records/view/marked-text.tsx'
 import { StateDot } from '../../../ui/badge.tsx'

@@ -1,5 +1,5 @@
 import type { Choice } from '#contract/errors'
-import { Partitioner } from '#contract/write-plan'
+import { Partitioner } from '#contract/types/write-plan'
 import { type DraftEncoding, EMPTY_PAYLOAD, type ProduceDraft } from './draft.ts'
 
 /** Returns the draft with a choice of a refusal. Returns null for an allowance, which holds for one send and so is no part of it. */

@@ -1,5 +1,5 @@
 import { type ReactNode } from 'react'
-import { MAX_RUN_KEYS, MAX_RUN_RATE, MAX_RUN_RECORDS } from '#contract/producing'
+import { MAX_RUN_KEYS, MAX_RUN_RATE, MAX_RUN_RECORDS } from '#contract/services/producing'
 import { NumberField } from '../../../ui/number-field.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { TextField } from '../../../ui/text-field.tsx'

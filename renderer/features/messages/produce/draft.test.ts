@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Payload, RecordDetail } from '#contract/messages'
-import type { PayloadInput } from '#contract/producing'
+import type { Payload, RecordDetail } from '#contract/services/messages'
+import type { PayloadInput } from '#contract/services/producing'
 import {
   draftFromRecord,
   EMPTY_DRAFT,

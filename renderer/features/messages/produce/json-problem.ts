@@ -1,4 +1,4 @@
-import { parseTemplate, type TemplateExpression } from '#contract/logic/producing/template'
+import { parseTemplate, type TemplateExpression } from '#logic/producing/template'
 import { type JsonProblem, parseJson } from '../../../lib/json-lossless.ts'
 
 /** Maximum text length for the JSON syntax check. Checking a longer text would cause input lag. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { createRunKeyInput } from '#contract/logic/producing/run-keys'
-import type { FormatName } from '#contract/payload-formats'
+import type { FormatName } from '#contract/types/payload-formats'
+import { createRunKeyInput } from '#logic/producing/run-keys'
 import { createKeyPattern } from './key-pattern.ts'
 
 it.each<readonly [FormatName | undefined, string | undefined, string]>([

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import type { PayloadInput } from '#contract/producing'
-import { Partitioner, type WritePlan } from '#contract/write-plan'
+import type { PayloadInput } from '#contract/services/producing'
+import { Partitioner, type WritePlan } from '#contract/types/write-plan'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

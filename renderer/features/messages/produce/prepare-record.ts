@@ -3,10 +3,10 @@
  * key, value and headers.
  */
 
-import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/logic/producing/template'
-import { formatBytes } from '#contract/logic/text/format-bytes'
-import type { PayloadInput, ProduceInput } from '#contract/producing'
+import { formatBytes } from '#broker/data/text/format-bytes'
+import type { PayloadInput, ProduceInput } from '#contract/services/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
+import { fillTemplate, parseTemplate, type TemplateContext } from '#logic/producing/template'
 import { bytesToBase64, parseHex, utf8Size } from '../../../lib/bytes.ts'
 import { parseJson } from '../../../lib/json-lossless.ts'
 import { identifyEncoding, type PayloadDraft, type ProduceDraft, toEncodingInput } from './draft.ts'

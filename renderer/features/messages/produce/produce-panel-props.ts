@@ -1,6 +1,6 @@
 import type { Ref } from 'react'
-import type { RecordPreview } from '#contract/messages'
-import type { ProducedRecord } from '#contract/producing'
+import type { RecordPreview } from '#contract/services/messages'
+import type { ProducedRecord } from '#contract/services/producing'
 
 export interface ProducePanelProps {
   readonly panelRef?: Ref<HTMLElement>

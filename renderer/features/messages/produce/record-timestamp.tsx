@@ -1,6 +1,6 @@
 /** The timestamp that a user gives to a single record. */
 
-import { parseRecordTimestamp } from '#contract/logic/time/parse-time'
+import { parseRecordTimestamp } from '#logic/filter/parse-time'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { describeTime, TimeField } from '../../../domain/values/time-field.tsx'
 import { nowMs } from '../../../lib/now.ts'

@@ -4,8 +4,8 @@
  */
 
 import { expect, it } from 'vitest'
-import { indentXml } from '#contract/logic/records/xml-text'
-import type { Payload, RecordDetail } from '#contract/messages'
+import type { Payload, RecordDetail } from '#contract/services/messages'
+import { indentXml } from '#logic/records/xml-text'
 import { draftFromRecord, EMPTY_PAYLOAD, type ProduceDraft } from './draft.ts'
 import { markEdits } from './mark-edits.ts'
 import { prepareRecord, toUnexpandedInput } from './prepare-record.ts'

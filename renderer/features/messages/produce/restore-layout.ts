@@ -1,6 +1,6 @@
 import { type JsonEdit, keepLayout } from '#broker/data/json/keep-layout'
-import { parseTemplate } from '#contract/logic/producing/template'
-import { canIndentXml, unindentXml } from '#contract/logic/records/xml-text'
+import { parseTemplate } from '#logic/producing/template'
+import { canIndentXml, unindentXml } from '#logic/records/xml-text'
 import { BYTE_ORDER_MARK, looksLikeJson, replaceTemplates, withoutMark } from './json-problem.ts'
 
 export interface RestoredText {

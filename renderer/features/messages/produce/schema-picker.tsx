@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { type DirectSchema } from '#contract/direct-schema'
+import { type DirectSchema } from '#contract/types/direct-schema'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { IgnoreRules } from '../../../domain/records/ignore-rules.tsx'

@@ -4,7 +4,7 @@ import {
   parseTemplate,
   TEMPLATE_EXPRESSION_HELP,
   type TemplateContext,
-} from '#contract/logic/producing/template'
+} from '#logic/producing/template'
 import { nowMs } from '../../../lib/now.ts'
 import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
 

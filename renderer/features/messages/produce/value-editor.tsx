@@ -1,6 +1,6 @@
 import { Eye, ListTree } from 'lucide-react'
 import { useMemo } from 'react'
-import { parseTemplate } from '#contract/logic/producing/template'
+import { parseTemplate } from '#logic/producing/template'
 import { Bytes } from '../../../domain/values/values.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'

@@ -2,8 +2,9 @@
  * Calculations for the time histogram of the message browser: which bars the scan has read, the filter matches per bar,
  * and the SVG paths.
  */
-import type { Histogram } from '#contract/histogram'
-import type { RecordPreview, ScanRange } from '#contract/messages'
+
+import type { RecordPreview, ScanRange } from '#contract/services/messages'
+import type { Histogram } from '#contract/types/histogram'
 import { BASELINE_Y, barPath } from '../../../ui/charts/bars-path.ts'
 import { failedPartitions, placeKey, type ScanModel } from '../scan/scan-model.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { RecordPreview, TopicsScan } from '#contract/messages'
-import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
+import type { RecordPreview, TopicsScan } from '#contract/services/messages'
+import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 import { ConnectionId } from '#contract/values'
 import { continueLiveTail, continueWithAddedFilters, filterLoadedRows } from './filter-loaded-rows.ts'
 import { applyEvents, EMPTY_SCAN } from './scan-model.ts'

@@ -1,7 +1,7 @@
 /** Filters the loaded rows, so that the UI can show matches before the next scan returns records. */
 
-import { SEARCH_READ_LIMIT } from '#contract/logic/records/scan-request'
-import type { RecordPreview, ScanRange, TopicsScan } from '#contract/messages'
+import type { RecordPreview, ScanRange, TopicsScan } from '#contract/services/messages'
+import { SEARCH_READ_LIMIT } from '#logic/records/scan-request'
 import { compileRowPredicate } from './row-predicate.ts'
 import { EMPTY_SCAN, modelForResuming, placeKey, type ScanModel } from './scan-model.ts'
 

@@ -4,10 +4,10 @@
  */
 
 import { findEnvelope } from '#broker/data/paths/wrappers'
-import { compileFieldPredicate, mayMeanValueField } from '#contract/logic/filter/field-path'
-import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
-import type { PayloadPreview, RecordPreview } from '#contract/messages'
-import type { FilterTarget, RecordFilter } from '#contract/record-filter'
+import type { PayloadPreview, RecordPreview } from '#contract/services/messages'
+import type { FilterTarget, RecordFilter } from '#contract/types/record-filter'
+import { compileFieldPredicate, mayMeanValueField } from '#logic/filter/field-path'
+import { compileTextPredicate } from '#logic/filter/text-predicate'
 
 /** Returns whether the row matches, or null if its preview is not enough to decide. */
 export type RowPredicate = (row: RecordPreview) => boolean | null

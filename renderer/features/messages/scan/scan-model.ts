@@ -3,7 +3,6 @@
  * A scan consists of several runs if the user resumes it.
  */
 import type { Caveat } from '#contract/caveat'
-import { toScanOrder } from '#contract/logic/records/scan-order'
 import type {
   PartitionProgress,
   RecordPlace,
@@ -13,7 +12,8 @@ import type {
   ScanRange,
   SkippedBatches,
   UndecodedRecords,
-} from '#contract/messages'
+} from '#contract/services/messages'
+import { toScanOrder } from '#logic/records/scan-order'
 
 /** Maximum number of rows that a live tail keeps. The oldest rows are dropped first. */
 export const MAX_LIVE_ROWS = 20_000

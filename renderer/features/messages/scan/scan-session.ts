@@ -5,10 +5,10 @@
  */
 
 import type { AppReader } from '#contract'
-import type { ConnectionState } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { continueScan } from '#contract/logic/records/scan-topics'
-import type { RecordPreview, ScanEvent, TopicsScan } from '#contract/messages'
+import type { ConnectionState } from '#contract/services/connections'
+import type { RecordPreview, ScanEvent, TopicsScan } from '#contract/services/messages'
+import { continueScan } from '#logic/records/scan-topics'
 import { createStore, type Store } from '../../../lib/create-store.ts'
 import { nowMs } from '../../../lib/now.ts'
 import {

@@ -1,11 +1,11 @@
 /** Formats the status messages of a scan: the result count, and the partitions and batches that could not be read. */
 
 import { formatNames } from '#broker/data/text/format-names'
+import { formatInteger, plural } from '#broker/data/text/format-number'
 import { exactFigure, type Figure, withDoubt } from '#contract/figure'
-import { formatPartitions } from '#contract/logic/records/partition-text'
-import { countTailOffsets } from '#contract/logic/records/range'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
-import type { PartitionProgress } from '#contract/messages'
+import type { PartitionProgress } from '#contract/services/messages'
+import { formatPartitions } from '#logic/records/partition-text'
+import { countTailOffsets } from '#logic/records/range'
 import { nowMs } from '../../../lib/now.ts'
 import {
   countRest,

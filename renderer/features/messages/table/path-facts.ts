@@ -1,11 +1,11 @@
 /** What the loaded records show about the values at a path, so that its SQL can treat a list as a list. */
 import { removeByteMarks } from '#broker/data/paths/byte-marks'
 import { ANY_CHILD, isIndex, ValueView } from '#broker/data/paths/value-view'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
-import { parseInstant } from '#contract/logic/records/sort-records'
-import { parseEpoch } from '#contract/logic/time/record-time'
-import { isTimeArray } from '#contract/logic/time/time-forms'
-import type { PayloadPreview } from '#contract/messages'
+import { parseEpoch } from '#broker/data/time/record-time'
+import { isTimeArray } from '#broker/data/time/time-forms'
+import type { PayloadPreview } from '#contract/services/messages'
+import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
+import { parseInstant } from '#logic/records/sort-records'
 
 /** Limits the text that one call reads. */
 const MAX_SAMPLE_CHARACTERS = 2_000_000

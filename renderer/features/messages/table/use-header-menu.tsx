@@ -10,9 +10,9 @@ import {
   Terminal,
   X,
 } from 'lucide-react'
-import { compileCellReader, pathOfColumn } from '#contract/logic/records/cells'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
-import { MAX_CONDITIONS } from '#contract/views'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import { MAX_CONDITIONS } from '#contract/services/views'
+import { compileCellReader, pathOfColumn } from '#logic/records/cells'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { addFields, moveColumn, setVisible } from '../../../domain/records/table/arrange-columns.ts'
 import { formatInstant, summarizeCell } from '../../../domain/records/table/cell-text.ts'

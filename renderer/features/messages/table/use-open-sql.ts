@@ -1,4 +1,4 @@
-import { toOnlyTopic } from '#contract/logic/records/scan-topics'
+import { toOnlyTopic } from '#logic/records/scan-topics'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { FieldCatalog } from '../../../domain/records/table/field-catalog.ts'
 import { listTableFields } from '../../../domain/records/table/table-fields.ts'

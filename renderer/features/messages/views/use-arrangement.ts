@@ -4,8 +4,8 @@
  */
 import { useCallback, useState } from 'react'
 import { z } from 'zod'
-import type { PayloadFormats } from '#contract/payload-formats'
-import { DEFAULT_RECORD_LAYOUT, RecordLayout, RecordSort, type SavedView } from '#contract/views'
+import { DEFAULT_RECORD_LAYOUT, RecordLayout, RecordSort, type SavedView } from '#contract/services/views'
+import type { PayloadFormats } from '#contract/types/payload-formats'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { ARRANGEMENT_STATE } from '../../../domain/records/messages-state.ts'
 import { useOpenViewName, useViews } from '../../../domain/views/use-views.ts'

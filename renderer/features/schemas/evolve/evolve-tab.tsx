@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import type { SchemaVersion } from '#contract/schemas'
+import type { SchemaVersion } from '#contract/services/schemas'
 import type { CodeEditorHandle } from '../../../ui/code-editor/code-editor-props.ts'
 import { Skeleton } from '../../../ui/skeleton.tsx'
 import { StatusBarText } from '../../../ui/slots.tsx'

@@ -1,5 +1,5 @@
-import { formatInteger } from '#contract/logic/text/format-number'
-import type { LaggingGroup } from '#contract/schemas'
+import { formatInteger } from '#broker/data/text/format-number'
+import type { LaggingGroup } from '#contract/services/schemas'
 import { GroupLink } from '../../../domain/topics/topic-link.tsx'
 import { cx } from '../../../lib/cx.ts'
 import { unreadRecordColumns } from './unread-record-columns.ts'

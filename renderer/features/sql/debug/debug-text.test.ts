@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Stage } from '#contract/query-stages'
+import type { Stage } from '#contract/types/query-stages'
 import { explainNoOutput, withGracePeriod } from './debug-text.ts'
 
 const stage = (kind: Stage['kind'], inCount: number, outCount: number, dropCounts = {}): Stage => ({

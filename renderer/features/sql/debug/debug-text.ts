@@ -1,9 +1,9 @@
 /** The sentences of the query page and the dry run. */
 
-import { formatDuration } from '#contract/logic/text/format-duration'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
-import type { DropType, OpenWindows, Stage } from '#contract/query-stages'
-import type { Drop, Field, JoinMiss } from '#contract/stream-debug'
+import { formatDuration } from '#broker/data/text/format-duration'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import type { Drop, Field, JoinMiss } from '#contract/services/stream-debug'
+import type { DropType, OpenWindows, Stage } from '#contract/types/query-stages'
 
 /** Writes a time in the user's zone. */
 export type TimeText = (timeMs: number) => string

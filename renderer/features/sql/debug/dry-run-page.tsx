@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { FlaskConical, Terminal } from 'lucide-react'
 import { useLayoutEffect, useState } from 'react'
+import { formatInteger } from '#broker/data/text/format-number'
 import { approximate } from '#contract/caveat'
-import { formatInteger } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
@@ -31,7 +31,7 @@ import { type Move, moveCursor } from './stepping.ts'
 import { type OpenDryRun, useDryRun } from './use-dry-run.ts'
 import { WindowTimeline } from './window-timeline.tsx'
 import '../sql.css'
-import type { Stage } from '#contract/query-stages'
+import type { Stage } from '#contract/types/query-stages'
 import { Notice } from '../../../ui/notice.tsx'
 
 /** A smaller run follows each edit so fast that a progress bar would only flicker. */

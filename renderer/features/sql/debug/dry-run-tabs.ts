@@ -1,7 +1,7 @@
 /** The route of a dry run, and the state of its tab, which survives a restart. */
 import { z } from 'zod'
-import { DropType } from '#contract/query-stages'
-import { DryRunRequest } from '#contract/stream-debug'
+import { DryRunRequest } from '#contract/services/stream-debug'
+import { DropType } from '#contract/types/query-stages'
 import { readPageState, usePageState, writePageState } from '../../../navigation/page-state.ts'
 import { linkTo, type PageRoute, type Target } from '../../../navigation/routes.ts'
 import { tabStore } from '../../../navigation/tab-store.ts'

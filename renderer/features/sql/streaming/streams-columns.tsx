@@ -1,9 +1,9 @@
 /** The columns of the lists on the page Streams. */
 
 import { type Figure, numberOf } from '#contract/figure'
-import type { KsqlQuery, KsqlSource } from '#contract/ksql'
-import { queryNameOf } from '#contract/ksql'
-import { findQueryProblem } from '#contract/logic/health/workload-problems'
+import type { KsqlQuery, KsqlSource } from '#contract/services/ksql'
+import { queryNameOf } from '#contract/services/ksql'
+import { findQueryProblem } from '#logic/health/workload-problems'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { LagBadge } from '../../../domain/values/figure-value.tsx'

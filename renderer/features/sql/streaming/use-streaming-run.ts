@@ -2,10 +2,10 @@
 
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
+import { plural } from '#broker/data/text/format-number'
 import type { AppReader } from '#contract'
-import type { KsqlEvent, KsqlProblem, KsqlStep, RemoteEngine } from '#contract/ksql'
-import { joinChanges } from '#contract/logic/sql/ksql-steps'
-import { plural } from '#contract/logic/text/format-number'
+import type { KsqlEvent, KsqlProblem, KsqlStep, RemoteEngine } from '#contract/services/ksql'
+import { joinChanges } from '#logic/sql/ksql-steps'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'

@@ -1,13 +1,9 @@
 import { useMemo, useState } from 'react'
-import { formatRowAsJson } from '#contract/logic/sql/sql-text'
-import {
-  buildLatestValuesSql,
-  MAX_LATEST_KEYS,
-  RECORD_COLUMN_PATTERN,
-} from '#contract/logic/sql/topic-statistics'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
-import type { RecordPreview } from '#contract/messages'
-import type { TopicDetail } from '#contract/topics'
+import { formatInteger, plural } from '#broker/data/text/format-number'
+import type { RecordPreview } from '#contract/services/messages'
+import type { TopicDetail } from '#contract/services/topics'
+import { formatRowAsJson } from '#logic/sql/sql-text'
+import { buildLatestValuesSql, MAX_LATEST_KEYS, RECORD_COLUMN_PATTERN } from '#logic/sql/topic-statistics'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { RecordTable } from '../../../domain/records/table/record-table.tsx'
 import { toPayload, toRow } from '../../../domain/records/table/text-row.ts'

@@ -1,11 +1,7 @@
 import type { ReactNode } from 'react'
-import {
-  buildStatisticsSql,
-  RECORD_COLUMN_PATTERN,
-  TopicStatistics,
-} from '#contract/logic/sql/topic-statistics'
-import { formatInteger, formatPercent } from '#contract/logic/text/format-number'
-import type { TopicDetail } from '#contract/topics'
+import { formatInteger, formatPercent } from '#broker/data/text/format-number'
+import type { TopicDetail } from '#contract/services/topics'
+import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#logic/sql/topic-statistics'
 import { Bytes, Count } from '../../../domain/values/values.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { Figure, Figures } from '../../../ui/figure.tsx'

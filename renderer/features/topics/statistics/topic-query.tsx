@@ -3,17 +3,17 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { RefreshCw } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { formatInteger } from '#broker/data/text/format-number'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
-import { formatInteger } from '#contract/logic/text/format-number'
 import {
   NEWEST_RECORD_COUNT,
   type SqlProgress,
   type SqlResult,
   type SqlRow,
   type SqlScope,
-} from '#contract/sql'
-import type { TopicDetail } from '#contract/topics'
+} from '#contract/services/sql'
+import type { TopicDetail } from '#contract/services/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { isLoopbackAddress } from '#broker/base/ip-address'
 import { replaceFileSync } from '#broker/system/files/replace-file'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import { formatShellCommand } from '#logic/shell/shell-command'
 import type { ContainerAccess, DockerPlan } from './docker-plan.ts'
 import { planOverride } from './plan-override.ts'
 

@@ -8,8 +8,8 @@ import {
   PERMISSION,
   RESOURCE,
 } from '#broker/security/acl'
-import { parseAclCommands } from '#contract/logic/access/parse-acl-commands'
-import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import { parseAclCommands } from '#logic/access/parse-acl-commands'
+import { formatShellCommand } from '#logic/shell/shell-command'
 
 /** Returns the ACLs of `kafka-acls --add`. @throws SyntaxError, RangeError. */
 export function readAcls(words: readonly string[]): Acl[] {
