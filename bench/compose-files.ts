@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { describeError } from '#broker/base/logger'
-import { type Deployment, readDeployment } from '../electron/services/shared/compose-files/read-deployment.ts'
+import { type Deployment, readDeployment } from '../electron/engines/project/read-deployment.ts'
 
 const CLUSTER = path.join(import.meta.dirname, '../dist/main/cluster.js')
 const KCAT_TIMEOUT_MS = 30_000

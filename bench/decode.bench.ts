@@ -8,8 +8,8 @@ import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import type { ScanInput } from '#contract/services/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import { type ScanOptions, scan } from '../electron/services/messages/scan.ts'
-import { createSchemaCache } from '../electron/services/shared/payloads/schema-decoders.ts'
+import { createSchemaCache } from '../electron/engines/decode/schema-decoders.ts'
+import { type ScanOptions, scan } from '../electron/engines/read/scan/scan.ts'
 import { type Metric, median } from './metric.ts'
 
 const RECORD_BYTES = 1_024

@@ -54,7 +54,7 @@ async function loadScanners(folder: string): Promise<Record<string, (bytes: Buff
   const { createJsonReader } = await load('broker/ecosystem/ksql/formats/json-reader.ts')
   const { FieldSelection } = await load('broker/data/serde/field-selection.ts')
   const { JsonSelector } = await load('broker/data/serde/json-text/select-json.ts')
-  const { JsonScanner } = await load('electron/services/sql/json-scanner.ts')
+  const { JsonScanner } = await load('electron/engines/sql/topics/json-scanner.ts')
   const scanner = new JsonScanner(emptyShape())
   const selector = new JsonSelector(
     new FieldSelection({ wholeNames: ['total'], outerNames: [], needsSchema: false }),

@@ -7,7 +7,7 @@ import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'
 import { LOCAL_CONNECTION_ID as connectionId } from '#contract/values'
 import { connectToHost } from '../electron/host/web-socket-transport.ts'
-import type { APP_WORKERS } from '../electron/services/shared/runtime/app-workers.ts'
+import type { APP_WORKERS } from '../electron/runtime/app-workers.ts'
 
 export interface Installation {
   /** Of a running app, as this process reaches it. */

@@ -9,7 +9,7 @@ import { checkStartOptions } from '#broker/launch/start-options'
 import { KafkaError, type StartClusterOptions } from '#broker/library'
 import type { RunningCluster } from '#broker/package-types'
 import { openTestControl } from './control/open-test-control.ts'
-import type { Deployment } from './services/shared/compose-files/read-deployment.ts'
+import type { Deployment } from './engines/project/read-deployment.ts'
 import { openStartFiles } from './standalone/start-files.ts'
 import { attachAuditor } from './wiring/attach-auditor.ts'
 

@@ -1,5 +1,5 @@
 import { CLUSTER_WORKERS } from '../broker/system/threads/worker-entries.ts'
-import { APP_WORKERS } from '../electron/services/shared/runtime/app-workers.ts'
+import { APP_WORKERS } from '../electron/runtime/app-workers.ts'
 
 /** Maps the name of each back-end bundle to its entry file. */
 export const entries = {

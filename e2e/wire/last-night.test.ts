@@ -8,9 +8,9 @@ import { KafkaClient, systemRuntime } from '#broker'
 import { splitLogEntries } from '#broker/protocol/legacy-messages'
 import { OFFSETS_TOPIC } from '#broker/server/group/offsets-topic'
 import { scaleTimeout } from '#broker/testing/time-limits'
+import { ClusterView } from '../../electron/engines/cluster/view/cluster-view.ts'
+import { Link } from '../../electron/engines/cluster/view/link.ts'
 import { readGroupsSnapshot } from '../../electron/services/history/read-snapshot.ts'
-import { ClusterView } from '../../electron/services/shared/cluster/cluster-view.ts'
-import { Link } from '../../electron/services/shared/cluster/link.ts'
 import { recoverGroup } from '../../electron/testing/past/recover-group.ts'
 import {
   REQUIRES_APACHE_KAFKA,

@@ -23,7 +23,7 @@ import { MirrorSpec } from '#contract/services/mirror'
 import { openBackend } from '../cli/connection/backend.ts'
 import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { TOOLS } from '../cli/mcp/server.ts'
-import { inParallel } from '../services/shared/runtime/in-parallel.ts'
+import { inParallel } from '../runtime/in-parallel.ts'
 import {
   AUDIT,
   createSampleValues,

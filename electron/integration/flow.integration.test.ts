@@ -12,8 +12,8 @@ import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/services/conn
 import type { TraceEvent } from '#contract/services/flow'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { readTopics } from '../engines/read/scan/read-topics.ts'
 import { trace as runTrace } from '../services/flow/trace.ts'
-import { readTopics } from '../services/messages/read-topics.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import type { App } from '../wiring/create-app.ts'
 

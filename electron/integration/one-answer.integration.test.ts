@@ -5,7 +5,7 @@ import type { Caveat } from '#contract/caveat'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { loadCommands } from '../cli/commands.ts'
 import { TOOLS } from '../cli/mcp/server.ts'
-import { KAFKA_TABLES } from '../services/sql/kafka-tables.ts'
+import { KAFKA_TABLES } from '../engines/sql/kafka-tables.ts'
 import { EXCUSED, QUESTIONS, type Question, SCHEMA } from '../testing/answers/questions.ts'
 import { createTestClient } from '../testing/copy-fixture.ts'
 import {

@@ -8,7 +8,7 @@ import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/services/connections'
 import { createSearchFilter } from '#contract/types/record-filter'
 import { ConnectionId } from '#contract/values'
-import { inParallel } from '../services/shared/runtime/in-parallel.ts'
+import { inParallel } from '../runtime/in-parallel.ts'
 import { CALL_CONTEXT, type CopyFixture, openCopyFixture } from '../testing/copy-fixture.ts'
 import { startCountingProxy } from '../testing/counting-proxy.ts'
 

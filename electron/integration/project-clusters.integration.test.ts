@@ -6,7 +6,7 @@ import { findFreePorts } from '#broker/system/ports/free-ports'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionId } from '#contract/values'
 import { openBackend } from '../cli/connection/backend.ts'
-import { TerminalFiles } from '../services/local-cluster/terminal-files.ts'
+import { TerminalFiles } from '../services/local-cluster/terminal/terminal-files.ts'
 import {
   connectKafkaJs,
   createProjectFixture,

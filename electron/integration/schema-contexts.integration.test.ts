@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { createSchemaCache } from '../services/shared/payloads/schema-decoders.ts'
+import { createSchemaCache } from '../engines/decode/schema-decoders.ts'
 
 let cluster: RunningCluster
 

@@ -9,9 +9,9 @@ import type { RecordPreview, ScanInput } from '#contract/services/messages'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { createSchemaCache } from '../engines/decode/schema-decoders.ts'
+import { createPayloadEncoder } from '../engines/write/payload-encoder.ts'
 import { createRecordsService } from '../services/messages/records-service.ts'
-import { createPayloadEncoder } from '../services/shared/payloads/payload-encoder.ts'
-import { createSchemaCache } from '../services/shared/payloads/schema-decoders.ts'
 
 const PAYMENT_V1 = {
   type: 'record',

@@ -10,10 +10,10 @@ import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { AppError } from '#contract/errors'
 import type { DraftImpact, SchemaText } from '#contract/services/schemas'
 import type { ConnectionId } from '#contract/values'
+import { APP_WORKERS } from '../runtime/app-workers.ts'
+import { ServiceThread } from '../runtime/service-thread.ts'
 import { schemasContract } from '../services/schemas/schemas-contract.ts'
 import { createSchemasService } from '../services/schemas/schemas-service.ts'
-import { APP_WORKERS } from '../services/shared/runtime/app-workers.ts'
-import { ServiceThread } from '../services/shared/runtime/service-thread.ts'
 import { createConnections, PLAINTEXT_SETTINGS } from '../testing/connections-fixture.ts'
 
 const dataDirectory = createTemporaryFolder()

@@ -5,7 +5,7 @@ import { SeededRandom } from '#broker/base/random'
 import { SubjectBatch } from '#broker/client/registry/subject-batch'
 import { qualifyReferences } from '#broker/client/registry/subject-name'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { openRegistry } from '../services/shared/payloads/open-registry.ts'
+import { openRegistry } from '../engines/decode/open-registry.ts'
 import { callRegistry } from '../testing/generated-subjects.ts'
 import { startHttpRelay } from '../testing/http-relay.ts'
 

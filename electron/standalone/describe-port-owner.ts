@@ -8,7 +8,7 @@ import { defaultDataDirectory } from '../platform/data-directory.ts'
 import { listOutsideOwners } from '../platform/local-address.ts'
 import { listFilePorts } from '../services/local-cluster/kept-ports.ts'
 import { findPortClash } from '../services/local-cluster/port-clash.ts'
-import { TerminalFiles } from '../services/local-cluster/terminal-files.ts'
+import { TerminalFiles } from '../services/local-cluster/terminal/terminal-files.ts'
 import { LocalClusterStore } from '../store/local-cluster-store.ts'
 
 /** Returns null unless a cluster of the app or of a project has one of the ports. */

@@ -36,7 +36,7 @@ async function listKnownFolders(): Promise<(string | undefined)[]> {
 
 /** The start reports any other error of the files. */
 async function mayHaveBroker(files: Pick<Project, 'kind' | 'paths' | 'service'>): Promise<boolean> {
-  const { readDeployment } = await import('../services/shared/compose-files/read-deployment.ts')
+  const { readDeployment } = await import('../engines/project/read-deployment.ts')
   return readDeployment(files).then(
     () => true,
     (error: unknown) => fieldsOf(fieldsOf(error)['detail'])['hasNoBroker'] !== true,

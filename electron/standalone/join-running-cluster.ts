@@ -10,7 +10,7 @@ import type { ClusterSettings } from '../flags/cluster-flags.ts'
 import { readLocalAddress } from '../platform/local-address.ts'
 import type { ManagedCluster } from '../services/local-cluster/local-clusters.ts'
 import { readProjectFiles } from '../services/local-cluster/project-files.ts'
-import type { TerminalClient } from '../services/local-cluster/terminal-contract.ts'
+import type { TerminalClient } from '../services/local-cluster/terminal/terminal-contract.ts'
 import { connectToTerminal } from '../wiring/connect-to-terminal.ts'
 import { printProblems } from './cluster-output.ts'
 

@@ -3,7 +3,7 @@ import type { LocalCluster } from '#broker'
 import { loadCopy, restoreCopy } from '#broker/launch/load-copy'
 import { openCopyFile } from '#broker/server/loupe-file/copy-file'
 import { describeCopy } from '#logic/copies/describe-copy'
-import { summarizeCopy } from '../services/shared/cluster/summarize-copy.ts'
+import { summarizeCopy } from '../engines/cluster/view/summarize-copy.ts'
 
 export type StartCopy = Awaited<ReturnType<typeof openStartCopy>>
 

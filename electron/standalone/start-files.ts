@@ -1,6 +1,6 @@
 /** The files with which `loupe cluster` and the library start a cluster. Their readers load only if there are any. */
 import type { ClusterServices, LocalCluster } from '#broker'
-import type { DeploymentSource } from '../services/shared/compose-files/read-deployment.ts'
+import type { DeploymentSource } from '../engines/project/read-deployment.ts'
 
 /** `defaults` are the settings of the files, over which the user's options win. @throws AppError. */
 export async function openStartFiles({
@@ -28,10 +28,8 @@ export async function openStartFiles({
 }
 
 async function openDeployment(source: DeploymentSource, isForTests: boolean) {
-  const { readDeployment } = await import('../services/shared/compose-files/read-deployment.ts')
-  const { finishDeployment, formatReport } = await import(
-    '../services/shared/compose-files/finish-deployment.ts'
-  )
+  const { readDeployment } = await import('../engines/project/read-deployment.ts')
+  const { finishDeployment, formatReport } = await import('../engines/project/finish-deployment.ts')
   const deployment = await readDeployment({ ...source, expectsContainers: !isForTests })
   const finish = async (cluster: LocalCluster, services: ClusterServices) => {
     const report = await finishDeployment(cluster, services, deployment)

@@ -7,9 +7,9 @@ import { type FetchedPartition, type KafkaClient, KafkaError } from '#broker'
 import { delay, ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
+import type { ClusterAccess, ClusterAddress } from '../engines/cluster/view/cluster-access.ts'
 import { createMessagesService } from '../services/messages/messages-service.ts'
 import { createRecordsService } from '../services/messages/records-service.ts'
-import type { ClusterAccess, ClusterAddress } from '../services/shared/cluster/cluster-access.ts'
 
 const BROKER_COUNT = 3
 const ROUND_TRIP_MS = 80

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { FileSource } from '#contract/services/copy'
-import { openFileReader } from '../services/copy/files/file-source.ts'
+import { openFileReader } from '../engines/copy/files/file-source.ts'
 
 /** Returns a function that writes a file into `folder`, and returns its rows, notes and layout. */
 export function createRowReader(folder: string) {

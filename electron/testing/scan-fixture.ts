@@ -2,7 +2,7 @@
 import { KafkaError } from '#broker'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import type { ScanInput } from '#contract/services/messages'
-import type { ScanOptions } from '../services/messages/scan.ts'
+import type { ScanOptions } from '../engines/read/scan/scan.ts'
 
 export interface FakePartition {
   readonly timestamps: readonly number[]

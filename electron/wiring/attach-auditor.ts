@@ -6,7 +6,7 @@ import type { ServiceUrls } from './attach-services.ts'
 /** Lets "Does it survive?" audit a cluster that runs without the app. The services load when a run needs them. */
 export function attachAuditor(cluster: LocalCluster, urls: ServiceUrls): void {
   setLabAuditor(labOf(cluster), async () => {
-    const { createAuditor } = await import('../services/shared/create-auditor.ts')
+    const { createAuditor } = await import('#logic/audit/create-auditor')
     const { client, connectionId, close } = await (await import('./attach-services.ts')).attachServices(
       cluster,
       urls,

@@ -1,8 +1,8 @@
 import { createClient } from '#contract/client'
 import { AppError } from '#contract/errors'
 import { readVersion } from '../platform/version.ts'
-import { terminalContract } from '../services/local-cluster/terminal-contract.ts'
-import type { TerminalAddress } from '../services/local-cluster/terminal-files.ts'
+import { terminalContract } from '../services/local-cluster/terminal/terminal-contract.ts'
+import type { TerminalAddress } from '../services/local-cluster/terminal/terminal-files.ts'
 
 /** Returns null if nothing listens at the endpoint. @throws AppError if the other process has another version. */
 export async function connectToTerminal({ version, ...endpoint }: TerminalAddress['endpoint']) {

@@ -1,9 +1,9 @@
 /** The gates that every call passes, in the app and in a command. */
 import type { AppServices } from '#contract'
+import { withFreshPlans } from '../engines/change/fresh-plans.ts'
+import { protectServices } from '../engines/change/write-protection.ts'
+import { maskServices } from '../engines/mask/masking-gate.ts'
 import type { Connections } from '../services/connections/connections-service.ts'
-import { withFreshPlans } from '../services/shared/changes/fresh-plans.ts'
-import { maskServices } from '../services/shared/guards/masking-gate.ts'
-import { protectServices } from '../services/shared/guards/write-protection.ts'
 
 export function guardServices(connections: Connections, services: AppServices): AppServices {
   return maskServices(

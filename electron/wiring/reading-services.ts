@@ -7,13 +7,13 @@ import type { AppServices } from '#contract'
 import { OWN_WORKER } from '#contract/services/connect'
 import { splitConnectUrls } from '#contract/services/connections'
 import { type ConnectionId, isLocalId } from '#contract/values'
+import { OwnerDirectory } from '../engines/cluster/owners/owner-directory.ts'
 import { APP_ROOT } from '../platform/app-root.ts'
 import { createAccessService } from '../services/access/access-service.ts'
 import { KsqlUse } from '../services/flow/ksql-use.ts'
 import { createGroupsService } from '../services/groups/groups-service.ts'
 import { createMessagesService } from '../services/messages/messages-service.ts'
 import { createSettingsService } from '../services/settings/settings-service.ts'
-import { OwnerDirectory } from '../services/shared/owners/owner-directory.ts'
 import { createSystemService } from '../services/system/system-service.ts'
 import { createTopicsService } from '../services/topics/topics-service.ts'
 import { createWorkspaceService } from '../services/workspace/workspace-service.ts'
@@ -54,7 +54,7 @@ export function createReadingServices(context: AppContext, core: Core, services:
       access: connections,
       clock,
       findPrincipalNames: async (login) => {
-        const { findOwnPrincipal } = await import('../services/shared/rights/own-principal.ts')
+        const { findOwnPrincipal } = await import('../engines/cluster/rights/own-principal.ts')
         return (await findOwnPrincipal(login, new Map())).names
       },
     }),

@@ -1,11 +1,11 @@
 /** The services that `loupe produce` needs. They load the codecs of all formats. */
 import type { AppServices } from '#contract'
 import { isLocalId } from '#contract/values'
+import { APP_WORKERS } from '../runtime/app-workers.ts'
+import { ServiceThread } from '../runtime/service-thread.ts'
 import { ProducingService } from '../services/producing/producing-service.ts'
 import { schemasContract } from '../services/schemas/schemas-contract.ts'
 import { createSchemasService } from '../services/schemas/schemas-service.ts'
-import { APP_WORKERS } from '../services/shared/runtime/app-workers.ts'
-import { ServiceThread } from '../services/shared/runtime/service-thread.ts'
 import type { AppContext, Core } from './open-core.ts'
 
 export type WritingServices = Pick<AppServices, 'producing' | 'schemas'>

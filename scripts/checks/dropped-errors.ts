@@ -18,7 +18,7 @@ const PRODUCT_FILE = /^(broker|contract|electron|renderer|resources)\/(?!.*([.]t
 const UNEXPLAINED_COUNTS: Readonly<Record<string, number>> = {
   'electron/cli/commands/compare.ts': 1,
   'electron/services/copy/staged-files.ts': 1,
-  'electron/services/copy/transform/script-rule.ts': 1,
+  'electron/engines/copy/transform/script-rule.ts': 1,
   'electron/services/mirror/mirror-service.ts': 1,
 }
 

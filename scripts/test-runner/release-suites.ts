@@ -142,7 +142,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   compose: {
-    files: inFolder('electron/services/shared/compose-files', 'compose-file'),
+    files: inFolder('electron/engines/project', 'compose-file'),
     guards: services('shared/compose-files'),
   },
   storage: {
@@ -166,7 +166,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     fullFiles: wire('connect-on-java', 'repaired-pipelines'),
     guards: [
       'electron/services/recovery/check-letters.ts',
-      'electron/services/shared/payloads/stored-keys.ts',
+      'electron/engines/write/keys/stored-keys.ts',
       ...['checks', 'converters', 'transforms'].map((name) => `${CONNECT}/${name}/`),
       'e2e/interop/connect/pipelines/',
       ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),

@@ -12,8 +12,8 @@ import {
   type Role,
   type RoleDefinition,
 } from '#contract/services/roles'
+import { ROLES_DENIED } from '../../engines/change/role-topic.ts'
 import { UsageError } from '../../flags/options.ts'
-import { ROLES_DENIED } from '../../services/shared/rights/role-topic.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'

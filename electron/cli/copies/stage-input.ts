@@ -6,7 +6,7 @@ import { addAbortSignal } from 'node:stream'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
 import { UPLOAD_CHUNK_BYTES } from '#contract/services/copy'
-import { toFileError } from '../../services/shared/runtime/file-error.ts'
+import { toFileError } from '../../runtime/file-error.ts'
 import type { ClusterCall } from '../call.ts'
 import { requireStdin } from '../terminal/read-input.ts'
 

@@ -1,7 +1,7 @@
 /** Runs an audit to its end, for the command, assistants and the test kits. */
 import type { AuditOptions, AuditReport } from '#broker/model/applications/audit'
 import type { SqlProgress } from '#contract/services/sql'
-import { createAuditor } from '../../services/shared/create-auditor.ts'
+import { createAuditor } from '#logic/audit/create-auditor'
 import type { ClusterContext } from '../read-cluster.ts'
 
 export function runAudit(

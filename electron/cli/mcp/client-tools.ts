@@ -5,7 +5,7 @@ import { hideRecordContent } from '#broker/model/applications/describe-audit'
 import { describeSurvivalEffects, SURVIVAL_FAULTS } from '#broker/model/applications/fault'
 import { parseFaultAction, parseFaultRule } from '#broker/model/applications/parse-fault'
 import { AppError } from '#contract/errors'
-import { withFaultErrors } from '../../services/shared/cluster/with-fault-errors.ts'
+import { withFaultErrors } from '#logic/audit/with-fault-errors'
 import { type ReachedLab, reachLab, reachOwnLab } from '../lab/reach-lab.ts'
 import { clusterTool, type Target, type Tool } from './tool.ts'
 

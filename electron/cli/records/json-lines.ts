@@ -2,8 +2,8 @@
 
 import type { WholeRecord } from '#contract/services/messages'
 import { recordAsJson, type TextPayload, withJsonTopic } from '#logic/records/record-text'
-import { findOriginal, listSchemaIds } from '../../services/copy/files/original.ts'
-import { inParallel } from '../../services/shared/runtime/in-parallel.ts'
+import { findOriginal, listSchemaIds } from '../../engines/copy/files/original.ts'
+import { inParallel } from '../../runtime/in-parallel.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 
 type WholePayload = WholeRecord['key']

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
+import { KeyFollower } from '../../engines/write/keys/key-follower.ts'
+import { planWrite } from '../../engines/write/plan-write.ts'
+import { TopicFitter } from '../../engines/write/topic-fitter.ts'
 import { encodeBatch } from '../../services/producing/record-feed.ts'
-import { KeyFollower } from '../../services/shared/payloads/key-follower.ts'
-import { planWrite } from '../../services/shared/payloads/plan-write.ts'
-import { TopicFitter } from '../../services/shared/payloads/topic-fitter.ts'
 import { readLineBatches } from './line-batches.ts'
 
 const fitter = new TopicFitter(

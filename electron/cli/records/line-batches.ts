@@ -4,7 +4,7 @@ import { isUtf8 } from 'node:buffer'
 import { AppError } from '#contract/errors'
 import { MAX_BATCH_RECORDS } from '#contract/services/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
-import { findLines, LINE_FEED } from '../../services/shared/payloads/line-bytes.ts'
+import { findLines, LINE_FEED } from '#logic/records/line-bytes'
 
 export interface LineBatch {
   /** Each line ends with a line feed. The next batch can overwrite these bytes. */

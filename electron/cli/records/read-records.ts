@@ -11,7 +11,7 @@ import type { ConnectionId, Int64 } from '#contract/values'
 import { toRecordFilters } from '#logic/filter/condition'
 import { parseExpression, parseFilterText } from '#logic/filter/parse-expression'
 import { parseEndTime, parsePastTime } from '#logic/filter/parse-time'
-import { readTopicFormats } from '../../services/shared/payloads/topic-formats.ts'
+import { readTopicFormats } from '../../store/topic-formats.ts'
 
 export type ReadProgress = Extract<ReadEvent, { type: 'progress' }>
 

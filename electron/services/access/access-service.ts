@@ -6,12 +6,16 @@ import type { AppServices } from '#contract'
 import { incomplete } from '#contract/caveat'
 import type { AccessReport } from '#contract/services/access'
 import { AclOperation } from '#contract/services/acls'
-import { type ClusterAccess, type ClusterAddress, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'
-import { findMissingPermissions } from '../shared/rights/missing-permissions.ts'
-import { isRefusal } from '../shared/rights/refusals.ts'
-import { toOperations } from '../shared/rights/rights.ts'
+import { findMissingPermissions } from '../../engines/cluster/rights/missing-permissions.ts'
+import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
+import { toOperations } from '../../engines/cluster/rights/rights.ts'
+import {
+  type ClusterAccess,
+  type ClusterAddress,
+  withAppErrors,
+} from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { describeSilentCoordinators } from '../../engines/cluster/view/result-caveats.ts'
 import { groupByPrefix } from './group-by-prefix.ts'
 import { listLimits } from './list-limits.ts'
 

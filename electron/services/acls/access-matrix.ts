@@ -8,7 +8,7 @@ import {
   OPERATIONS_BY_RESOURCE_TYPE,
   type OperationDecision,
 } from '#contract/services/acls'
-import { fromKafkaAcl, toKafkaAcl } from '../shared/rights/acl-values.ts'
+import { fromKafkaAcl, toKafkaAcl } from '../../engines/cluster/rights/acl-values.ts'
 
 /** If the requested host is `*`, each host in the `ALLOW` ACLs of a principal and a resource is also checked. */
 export function computeAccessMatrix(

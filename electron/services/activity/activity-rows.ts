@@ -4,11 +4,11 @@ import { z } from 'zod'
 import type { ActivityEntry } from '#contract/services/activity'
 import { ClusterChange } from '#contract/services/changes'
 import { ConnectionId, Identity } from '#contract/values'
+import type { UnsettledEntry } from '../../engines/change/unsettled-log.ts'
+import type { NewActivityEntry } from '../../engines/cluster/view/cluster-access.ts'
+import { normalizeAll } from '../../engines/cluster/view/config-values.ts'
+import { StoredDoubt } from '../../engines/cluster/view/sent-request.ts'
 import type { SqlRow } from '../../store/database.ts'
-import { StoredDoubt } from '../shared/changes/sent-request.ts'
-import type { UnsettledEntry } from '../shared/changes/unsettled-log.ts'
-import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
-import { normalizeAll } from '../shared/cluster/config-values.ts'
 
 /** Maximum length of the `before`, `after`, `error` and `command` fields of an entry. Longer text is truncated. */
 const MAX_VALUE_CHARACTERS = 10_000

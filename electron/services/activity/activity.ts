@@ -18,10 +18,10 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { type ActivityFilter, MAX_ACTIVITY_ENTRIES } from '#contract/services/activity'
 import { type ConnectionId, withoutVariant } from '#contract/values'
+import type { UnsettledEntry, UnsettledLog } from '../../engines/change/unsettled-log.ts'
+import type { NewActivityEntry, RecordAhead } from '../../engines/cluster/view/cluster-access.ts'
+import { watchValue } from '../../runtime/watch.ts'
 import type { Database, SqlValue } from '../../store/database.ts'
-import type { UnsettledEntry, UnsettledLog } from '../shared/changes/unsettled-log.ts'
-import type { NewActivityEntry, RecordAhead } from '../shared/cluster/cluster-access.ts'
-import { watchValue } from '../shared/runtime/watch.ts'
 import type { ActivityInbox } from './activity-inbox.ts'
 import {
   type PendingEntry,

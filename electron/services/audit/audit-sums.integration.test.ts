@@ -6,8 +6,8 @@ import { HOUR_MS } from '#broker/base/units'
 import type { AuditOptions, OffsetPart } from '#broker/model/applications/audit'
 import { CASE_STEP, listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createAuditor } from '#logic/audit/create-auditor'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
-import { createAuditor } from '../shared/create-auditor.ts'
 
 const FEATURES = [
   'where',

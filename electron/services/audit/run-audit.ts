@@ -10,7 +10,7 @@ import type { AuditOptions, AuditReport } from '#broker/model/applications/audit
 import { AppError } from '#contract/errors'
 import type { SqlProgress } from '#contract/services/sql'
 import { quoteIdentifier } from '#logic/sql/sql-text'
-import { describeHeldRanges } from '../shared/records/held-records.ts'
+import { describeHeldRanges } from '../../engines/read/held-records.ts'
 import { type AuditRange, countDeleted, readAuditRanges } from './audit-ranges.ts'
 import { type AuditQuery, type AuditRows, buildAuditStatement, parseAuditRows } from './audit-statement.ts'
 import type { AuditedCluster } from './audited-cluster.ts'

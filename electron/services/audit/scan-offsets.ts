@@ -10,7 +10,7 @@ import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '#broker/prot
 import type { BatchHeader } from '#broker/protocol/record-batch'
 import { BatchRecordReader } from '#broker/protocol/record-batch-records'
 import { EARLIEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import { Outage } from '../shared/cluster/outage.ts'
+import { Outage } from '../../engines/cluster/view/outage.ts'
 import { SINCE_MARGIN_MS } from './audit-ranges.ts'
 import type { AuditedCluster } from './audited-cluster.ts'
 

@@ -5,7 +5,7 @@
 
 import { assert } from '#broker/base/assert'
 import type { AuditedPartition, OffsetPart } from '#broker/model/applications/audit'
-import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { inParallel } from '../../runtime/in-parallel.ts'
 import { type AuditRange, countDeleted } from './audit-ranges.ts'
 import type { AuditQuery, AuditRows, RawPart } from './audit-statement.ts'
 import type { AuditedCluster } from './audited-cluster.ts'

@@ -6,12 +6,16 @@ import type { AppServices } from '#contract'
 import { incomplete, toFailureCaveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { Broker, ClusterSummary } from '#contract/services/brokers'
-import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { toConfigEntries } from '../shared/cluster/config-entries.ts'
-import { findFullestDisk } from '../shared/cluster/fullest-disk.ts'
-import { readController } from '../shared/cluster/read-controller.ts'
-import { describeHiddenSizes } from '../shared/cluster/result-caveats.ts'
-import { isRefusal } from '../shared/rights/refusals.ts'
+import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
+import {
+  type ClusterAccess,
+  formatItemError,
+  withAppErrors,
+} from '../../engines/cluster/view/cluster-access.ts'
+import { toConfigEntries } from '../../engines/cluster/view/config-entries.ts'
+import { findFullestDisk } from '../../engines/cluster/view/fullest-disk.ts'
+import { readController } from '../../engines/cluster/view/read-controller.ts'
+import { describeHiddenSizes } from '../../engines/cluster/view/result-caveats.ts'
 import type { ClusterWatches } from './cluster-watches.ts'
 import { electLeaders } from './elect-leaders.ts'
 import { toQuorum, toQuorumError } from './quorum.ts'

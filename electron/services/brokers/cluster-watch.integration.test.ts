@@ -8,8 +8,8 @@ import { type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { ClusterEvent, ClusterEventDetail, ClusterMap, MapPartition } from '#contract/types/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import { ClusterView } from '../shared/cluster/cluster-view.ts'
-import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
+import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import type { WatchedNode } from '../../engines/cluster/view/watched-nodes.ts'
 import { ClusterWatches } from './cluster-watches.ts'
 
 const { clock } = systemRuntime

@@ -13,7 +13,7 @@ import {
   MAX_RETAINED_EVENTS,
 } from '#contract/types/cluster-map'
 import { nextRoundAtMs } from '#logic/connections/refresh-pace'
-import type { WatchedNode, WatchedNodes } from '../shared/cluster/watched-nodes.ts'
+import type { WatchedNode, WatchedNodes } from '../../engines/cluster/view/watched-nodes.ts'
 import { type ClusterSnapshot, compareSnapshots, toClusterSnapshot } from './compare-snapshots.ts'
 import { CoordinatorTracker } from './coordinator-tracker.ts'
 import { OutageTracker } from './outages.ts'

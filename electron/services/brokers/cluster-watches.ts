@@ -5,9 +5,9 @@
 import type { Clock } from '#broker/base/clock'
 import type { ClusterEvent, ClusterMap } from '#contract/types/cluster-map'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
-import type { WatchedNode, WatchedNodes } from '../shared/cluster/watched-nodes.ts'
-import { watchEvents, watchValue } from '../shared/runtime/watch.ts'
+import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
+import type { WatchedNode, WatchedNodes } from '../../engines/cluster/view/watched-nodes.ts'
+import { watchEvents, watchValue } from '../../runtime/watch.ts'
 import { ClusterWatch } from './cluster-watch.ts'
 import type { EventStore } from './event-store.ts'
 

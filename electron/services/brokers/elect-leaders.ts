@@ -3,12 +3,16 @@ import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { ELECTION_CONFIRMATION_TEXT } from '#contract/services/brokers'
 import type { ConnectionId } from '#contract/values'
-import { sentOnce } from '../shared/changes/carry-out.ts'
-import { readIdentities } from '../shared/changes/identity.ts'
-import { runCheckedRequest } from '../shared/changes/logged-change.ts'
-import { combineErrors, requireApplied } from '../shared/changes/outcome.ts'
-import { countElectable } from '../shared/changes/read-back.ts'
-import { type ClusterAccess, formatItemError, formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { sentOnce } from '../../engines/change/carry-out.ts'
+import { readIdentities } from '../../engines/change/identity.ts'
+import { runCheckedRequest } from '../../engines/change/logged-change.ts'
+import { combineErrors, requireApplied } from '../../engines/change/outcome.ts'
+import { countElectable } from '../../engines/change/read-back.ts'
+import {
+  type ClusterAccess,
+  formatItemError,
+  formatKafkaCommand,
+} from '../../engines/cluster/view/cluster-access.ts'
 
 type ElectionResult = Awaited<ReturnType<AppServices['brokers']['electPreferred']>>
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from '#broker'
-import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
+import type { WatchedNode } from '../../engines/cluster/view/watched-nodes.ts'
 import { readPlacement } from './read-placement.ts'
 
 const { signal } = new AbortController()

@@ -3,7 +3,7 @@
  * brokers that are not running or are isolated by a simulated network partition.
  */
 import { type KafkaClient, KafkaError } from '#broker'
-import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
+import type { WatchedNode } from '../../engines/cluster/view/watched-nodes.ts'
 
 type Admin = Pick<KafkaClient['admin'], 'describePlacement'>
 type ClusterPlacement = Awaited<ReturnType<Admin['describePlacement']>>

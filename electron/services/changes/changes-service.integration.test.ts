@@ -7,10 +7,10 @@ import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ClusterChange } from '#contract/services/changes'
 import { ConnectionId } from '#contract/values'
+import { protectServices } from '../../engines/change/write-protection.ts'
+import type { NewActivityEntry } from '../../engines/cluster/view/cluster-access.ts'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import { createConnections, saveConnection } from '../../testing/connections-fixture.ts'
-import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
-import { protectServices } from '../shared/guards/write-protection.ts'
 import { createChangesService } from './changes-service.ts'
 
 const dataDirectory = createTemporaryFolder()

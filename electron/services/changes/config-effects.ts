@@ -3,9 +3,9 @@ import { formatNames } from '#broker/data/text/format-names'
 import { topicConfigs } from '#broker/server/config/topic-configs'
 import { AppError } from '#contract/errors'
 import type { ConfigEntry } from '#contract/services/brokers'
-import type { ChangeContext } from '../shared/changes/change-handler.ts'
-import { toConfigEntries, toTopicOverrides } from '../shared/cluster/config-entries.ts'
-import { findBrokerValue } from '../shared/cluster/config-values.ts'
+import type { ChangeContext } from '../../engines/change/change-handler.ts'
+import { toConfigEntries, toTopicOverrides } from '../../engines/cluster/view/config-entries.ts'
+import { findBrokerValue } from '../../engines/cluster/view/config-values.ts'
 import { type DataLoss, findDataLoss, HIDDEN_TOPICS, RETENTION_CONFIGS } from './data-loss.ts'
 
 /** Null removes an override. */

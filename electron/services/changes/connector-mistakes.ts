@@ -5,7 +5,7 @@ import { hasHidingSetting, needsDatabaseCheck } from '#broker/model/hiding-setti
 import type { ClusterChange } from '#contract/services/changes'
 import { ServerFinding } from '#contract/services/connect'
 import { listChangedSettings } from '#logic/connect/connector-secrets'
-import type { ChangeContext } from '../shared/changes/change-handler.ts'
+import type { ChangeContext } from '../../engines/change/change-handler.ts'
 
 type SaveConnector = Extract<ClusterChange, { type: 'saveConnector' }>
 

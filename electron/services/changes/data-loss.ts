@@ -8,9 +8,9 @@ import {
   LATEST_TIMESTAMP,
 } from '#broker/protocol/special-timestamps'
 import { listMessages } from '#contract/caveat'
-import type { ChangeContext } from '../shared/changes/change-handler.ts'
-import type { GroupOffset, GroupWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import type { ChangeContext } from '../../engines/change/change-handler.ts'
+import type { GroupOffset, GroupWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 import { readGroups } from './topic-use.ts'
 

@@ -2,8 +2,8 @@
 import { countOf } from '#broker/base/count-of'
 import type { Int64 } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
-import type { ChangeDescription } from '../shared/changes/change-handler.ts'
-import type { GroupPosition, TopicPartition } from '../shared/offsets/group-positions.ts'
+import type { ChangeDescription } from '../../engines/change/change-handler.ts'
+import type { GroupPosition, TopicPartition } from '../../engines/cluster/offsets/group-positions.ts'
 
 type Offsets = readonly (TopicPartition & { readonly offset: Int64 | null })[]
 

@@ -2,7 +2,7 @@
 import { KafkaError } from '#broker'
 import type { ClusterChange } from '#contract/services/changes'
 import { listAclMistakes } from '#logic/access/acl-mistakes'
-import type { ChangeContext } from '../shared/changes/change-handler.ts'
+import type { ChangeContext } from '../../engines/change/change-handler.ts'
 import { findConnectorMistake } from './connector-mistakes.ts'
 
 const MIN_IN_SYNC = 'min.insync.replicas'

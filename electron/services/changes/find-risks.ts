@@ -5,8 +5,8 @@ import { advice, approximate, type Caveat, mergeCaveats, type WithCaveats } from
 import type { ClusterChange } from '#contract/services/changes'
 import { expandRole } from '#contract/services/roles'
 import { checkTopicName } from '#logic/changes/topic-name'
-import type { ChangeContext } from '../shared/changes/change-handler.ts'
-import { findOwnPrincipal } from '../shared/rights/own-principal.ts'
+import type { ChangeContext } from '../../engines/change/change-handler.ts'
+import { findOwnPrincipal } from '../../engines/cluster/rights/own-principal.ts'
 import { describeChanges, type Step } from './describe-changes.ts'
 import { findMistakes } from './find-mistakes.ts'
 

@@ -2,8 +2,8 @@
 import { listResetPermissions } from '#contract/services/access'
 import type { ClusterChange } from '#contract/services/changes'
 import { addedBy } from '#logic/changes/reassignment'
-import type { Need } from '../shared/rights/missing-permissions.ts'
-import { ROLE_TOPIC } from '../shared/rights/role-topic.ts'
+import { ROLE_TOPIC } from '../../engines/change/role-topic.ts'
+import type { Need } from '../../engines/cluster/rights/missing-permissions.ts'
 
 export function listNeeds(change: ClusterChange): Need[] {
   switch (change.type) {

@@ -1,6 +1,6 @@
 import type { ClusterChange } from '#contract/services/changes'
 import type { ConnectionId } from '#contract/values'
-import { setPassword } from './user-changes.ts'
+import { setPassword } from './handlers/user-changes.ts'
 
 /**
  * Keeps the passwords of staged changes in memory only. The rest of each staged change is saved on disk and sent to the

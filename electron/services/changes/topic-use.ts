@@ -5,12 +5,12 @@ import { DAY_MS } from '#broker/base/units'
 import { formatNames } from '#broker/data/text/format-names'
 import { formatInteger } from '#broker/data/text/format-number'
 import { incomplete, listMessages, type WithCaveats } from '#contract/caveat'
-import type { ChangeContext } from '../shared/changes/change-handler.ts'
-import { abortAfter } from '../shared/cluster/link.ts'
-import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
-import { type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
-import { findTopicOwner, formatOwner } from '../shared/owners/owners.ts'
+import type { ChangeContext } from '../../engines/change/change-handler.ts'
+import { type GroupWithOffsets, readGroupsWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
+import { findTopicOwner, formatOwner } from '../../engines/cluster/owners/owners.ts'
+import { abortAfter } from '../../engines/cluster/view/link.ts'
+import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
 
 const MAX_GROUPS = 1_000
 const UNREAD_GROUPS = incomplete('unknown', 'Some groups could not be read.', { subject: 'groups' })

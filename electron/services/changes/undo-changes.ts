@@ -1,9 +1,9 @@
 /** Builds the undo of a change: before it is sent, and again when its outcome is known. */
 import type { ClusterChange } from '#contract/services/changes'
-import type { ChangeContext, ChangeOutcome, ObjectState } from '../shared/changes/change-handler.ts'
-import { findDoubt, mayHaveEffect } from '../shared/changes/outcome.ts'
-import { getHandler } from './change-handlers.ts'
+import type { ChangeContext, ChangeOutcome, ObjectState } from '../../engines/change/change-handler.ts'
+import { findDoubt, mayHaveEffect } from '../../engines/change/outcome.ts'
 import type { Step } from './describe-changes.ts'
+import { getHandler } from './handlers/change-handlers.ts'
 
 const MAX_COMPLETION_ATTEMPTS = 3
 

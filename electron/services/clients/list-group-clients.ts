@@ -2,9 +2,9 @@ import type { ClientList } from '#broker/model/applications/application'
 import { isDefaultName, toApplicationName } from '#broker/model/applications/client-name'
 import { incomplete } from '#contract/caveat'
 import { type Observed } from '#contract/services/clients'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
-import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
+import { describeSilentCoordinators } from '../../engines/cluster/view/result-caveats.ts'
 
 const MAX_GROUPS = 500
 const REMOTE_GAP =

@@ -3,7 +3,7 @@ import { formatNames } from '#broker/data/text/format-names'
 import { type Choice, listChoices, refusal } from '#contract/errors'
 import { SECRET_PLACEHOLDER } from '#contract/services/config-files'
 import type { OldOffsetsChoice } from '#contract/services/connect'
-import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { inParallel } from '../../runtime/in-parallel.ts'
 import type { ClusterState, ConnectorState } from './cluster-state.ts'
 import type { LiveCluster } from './read-live-state.ts'
 

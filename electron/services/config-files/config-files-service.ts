@@ -7,7 +7,7 @@
 import type { AppServices } from '#contract'
 import { ObjectKind } from '#contract/services/config-files'
 import type { ConnectionId } from '#contract/values'
-import { withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
 import type { LocalCopyParts } from './compare/local-copy.ts'
 import { openPath, saveDiskFile } from './disk-files.ts'
 import type { LiveCluster } from './read-live-state.ts'

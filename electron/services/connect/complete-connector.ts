@@ -10,8 +10,8 @@ import {
 } from '#broker/ecosystem/connect/index'
 import { refusal } from '#contract/errors'
 import { ConfigCompletion, type ConnectorConfig, type OldOffsetsChoice } from '#contract/services/connect'
-import { askLoupeWorker, readHasOldOffsets } from '../shared/connect/old-offsets.ts'
-import { openRegistry } from '../shared/payloads/open-registry.ts'
+import { askLoupeWorker, readHasOldOffsets } from '../../engines/cluster/connect/old-offsets.ts'
+import { openRegistry } from '../../engines/decode/open-registry.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 
 const Reply = z.object({ additions: ConfigCompletion.shape.additions })

@@ -2,9 +2,9 @@ import type { KafkaClient } from '#broker'
 import type { Masker } from '#broker/data/masking/masker'
 import type { ConnectorConfig } from '#contract/services/connect'
 import { CONNECTOR_MASK } from '#logic/connect/connector-secrets'
-import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import type { ConnectAccess } from '../shared/connect/connect-access.ts'
-import type { ConnectClient } from '../shared/connect/connect-client.ts'
+import type { ConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
+import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
+import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
 
 /** What one call of the `connect` service works with. */
 export interface ConnectCall {

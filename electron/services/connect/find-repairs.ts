@@ -2,7 +2,7 @@
 
 import { plural } from '#broker/data/text/format-number'
 import type { ConfigFix, Connector, ConnectorPreview, Repair } from '#contract/services/connect'
-import type { ConnectClient } from '../shared/connect/connect-client.ts'
+import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
 import { offerLocalhost } from './find-offers.ts'

@@ -20,10 +20,10 @@ import {
   type ConnectorPreview,
   PreviewStep,
 } from '#contract/services/connect'
-import { withFollowers } from '../shared/cluster/followers.ts'
-import type { ConnectClient } from '../shared/connect/connect-client.ts'
-import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
-import { openRegistry } from '../shared/payloads/open-registry.ts'
+import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
+import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
+import { openRegistry } from '../../engines/decode/open-registry.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 import { listPlugins } from './read-plugins.ts'
 import { type ConverterChoice, fitsNumberConverter, suggestConverter } from './suggest-converters.ts'

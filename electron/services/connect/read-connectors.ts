@@ -12,8 +12,8 @@ import {
   ConnectorHistory,
   type ConnectWorker,
 } from '#contract/services/connect'
-import type { ConnectClient } from '../shared/connect/connect-client.ts'
-import { connectorPath, InfoReply } from '../shared/connect/connect-client.ts'
+import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
+import { connectorPath, InfoReply } from '../../engines/cluster/connect/connect-client.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
 import { summarizeJava, withSummary } from './java-summary.ts'

@@ -4,10 +4,10 @@ import type { KafkaClient } from '#broker'
 import { type Figure, sumKnown, withDoubt } from '#contract/figure'
 import type { Connector } from '#contract/services/connect'
 import { countLogOffsets, UNKNOWN_LAG_REASON } from '#logic/health/lag'
-import { abortAfter } from '../shared/cluster/link.ts'
-import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { readLags } from '../shared/offsets/read-lags.ts'
-import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { readGroupsWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
+import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
+import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
+import { abortAfter } from '../../engines/cluster/view/link.ts'
 
 type Sink = Pick<Connector, 'name' | 'config'> & { readonly groupId: string }
 

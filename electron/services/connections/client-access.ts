@@ -23,7 +23,7 @@ import {
 import type { KubernetesSettings } from '#contract/types/kubernetes'
 import { listLocalActions } from '#logic/connections/local-actions'
 import { CREDENTIAL_LABELS } from '#logic/connections/token-presets'
-import type { EngineService } from '../shared/engines/engine-client.ts'
+import type { EngineService } from '../../engines/cluster/streaming/engine-client.ts'
 import { toKubectlEnvironment } from './kubernetes/kubectl.ts'
 
 const MAX_STORE_BYTES = 16 * MIB

@@ -2,7 +2,7 @@ import { Listeners } from '#broker/model/listeners'
 import type { SilentBroker } from '#contract/services/brokers'
 import type { ConnectionState } from '#contract/services/connections'
 import type { ConnectionId } from '#contract/values'
-import { watchEvents } from '../shared/runtime/watch.ts'
+import { watchEvents } from '../../runtime/watch.ts'
 import { createIdleState } from './open-client.ts'
 
 interface StateSources {

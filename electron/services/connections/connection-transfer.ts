@@ -9,7 +9,7 @@ import type { ConnectionProfile, ConnectionSecrets, ImportedConnection } from '#
 import type { ConnectionId } from '#contract/values'
 import { markForAcceptance } from '#logic/connections/local-actions'
 import { makeUniqueName } from '#logic/connections/unique-name'
-import { buildExportFilePath } from '../shared/runtime/export-file.ts'
+import { buildExportFilePath } from '../../runtime/export-file.ts'
 import {
   decodeConnections,
   encodeConnections,

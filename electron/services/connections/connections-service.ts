@@ -20,20 +20,20 @@ import {
 import type { MaskingRules } from '#contract/services/settings'
 import type { ConnectionTraffic } from '#contract/types/traffic'
 import { type ConnectionId, fromAssistantId, isLocalId, withoutVariant } from '#contract/values'
-import { mergeSecrets } from '../../store/secret-store.ts'
+import { ConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
+import type { ConnectEndpoint } from '../../engines/cluster/connect/connect-client.ts'
+import type { EngineService } from '../../engines/cluster/streaming/engine-client.ts'
 import type {
   ClusterAccess,
   ClusterAddress,
   RecordActivity,
   RecordAhead,
-} from '../shared/cluster/cluster-access.ts'
-import { ClusterView } from '../shared/cluster/cluster-view.ts'
-import type { LocalConnection } from '../shared/cluster/local-connection.ts'
-import { logIn } from '../shared/cluster/log-in.ts'
-import { ConnectAccess } from '../shared/connect/connect-access.ts'
-import type { ConnectEndpoint } from '../shared/connect/connect-client.ts'
-import type { EngineService } from '../shared/engines/engine-client.ts'
-import { derivePlaceholderKey } from '../shared/guards/placeholder-masker.ts'
+} from '../../engines/cluster/view/cluster-access.ts'
+import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import type { LocalConnection } from '../../engines/cluster/view/local-connection.ts'
+import { logIn } from '../../engines/cluster/view/log-in.ts'
+import { derivePlaceholderKey } from '../../engines/mask/placeholder-masker.ts'
+import { mergeSecrets } from '../../store/secret-store.ts'
 import {
   buildClientAccess,
   buildConnectEndpoints,

@@ -6,7 +6,7 @@ import { describeCluster } from '#broker/protocol/generated/describe-cluster'
 import { describeConfigs } from '#broker/protocol/generated/describe-configs'
 import { describeQuorum } from '#broker/protocol/generated/describe-quorum'
 import { errorNameOf } from '#broker/protocol/kafka-error'
-import { Rights } from '../shared/rights/rights.ts'
+import { Rights } from '../../engines/cluster/rights/rights.ts'
 import { STEP_TIMEOUT_MS, type StepContext, type StepResult } from './connection-steps.ts'
 
 interface RequestOptions {

@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
 import type { ConnectionTraffic, TrafficCount, TrafficPurpose } from '#contract/types/traffic'
-import { Link, type LinkOrder } from '../shared/cluster/link.ts'
-import { addTraffic, openLinkChannel } from '../shared/cluster/thread-links.ts'
+import { Link, type LinkOrder } from '../../engines/cluster/view/link.ts'
+import { addTraffic, openLinkChannel } from '../../engines/cluster/view/thread-links.ts'
 
 const MINUTE_SECONDS = 60
 const NONE: TrafficCount = { requestCount: 0, sizeBytes: 0 }

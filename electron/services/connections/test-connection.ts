@@ -24,10 +24,10 @@ import {
 } from '#contract/services/connections'
 import type { SuppliedSetting, TestStep } from '#contract/types/connection-checks'
 import { describeSuppliedSettings } from '#logic/client-config/supplied-settings'
-import { type ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import { ConnectClient } from '../shared/connect/connect-client.ts'
-import { EngineClient } from '../shared/engines/engine-client.ts'
-import { openRegistry } from '../shared/payloads/open-registry.ts'
+import { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
+import { EngineClient } from '../../engines/cluster/streaming/engine-client.ts'
+import { type ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import { openRegistry } from '../../engines/decode/open-registry.ts'
 import {
   buildClientAccess,
   buildConnectEndpoints,

@@ -13,11 +13,11 @@ import { AppError, type Choice, listChoices } from '#contract/errors'
 import { type Copy, type CopyProgress, CopyRemedy, type CopyState, FileSource } from '#contract/services/copy'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { applyWriteChoice } from '#logic/copies/apply-choice'
-import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
-import type { ServiceThread } from '../shared/runtime/service-thread.ts'
-import { checkpointPath, createFirstCheckpoint } from './checkpoint.ts'
+import { checkpointPath, createFirstCheckpoint } from '../../engines/copy/checkpoint.ts'
+import type { PlanCall, workerContract } from '../../engines/copy/worker-contract.ts'
+import type { JobContext, JobRunner } from '../../runtime/job-runner.ts'
+import type { ServiceThread } from '../../runtime/service-thread.ts'
 import type { CopyStore, StoredCopy } from './copy-store.ts'
-import type { PlanCall, workerContract } from './worker-contract.ts'
 
 const BACKOFF = { firstMs: 500, maxMs: 10_000 }
 /** Time that a run has to commit after a pause, and to complete its target after a cancel. */

@@ -17,22 +17,22 @@ import type { MaskingRules } from '#contract/services/settings'
 import { type ConnectionId, withoutVariant } from '#contract/values'
 import { checkShadowedNames } from '#logic/filter/shadowed-names'
 import { settleTypedTexts } from '#logic/filter/typed-text'
+import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
+import { chooseFileFormat } from '../../engines/copy/files/choose-file-format.ts'
+import { type PlanCall, type ResolvedSpec, workerContract } from '../../engines/copy/worker-contract.ts'
+import type { SchemaCache } from '../../engines/decode/schema-decoders.ts'
+import { APP_WORKERS } from '../../runtime/app-workers.ts'
+import { buildExportFilePath } from '../../runtime/export-file.ts'
+import { toFileError } from '../../runtime/file-error.ts'
+import type { JobRunner } from '../../runtime/job-runner.ts'
+import { partialPath } from '../../runtime/partial-path.ts'
+import { ServiceThread } from '../../runtime/service-thread.ts'
+import { watchValue } from '../../runtime/watch.ts'
+import { readTopicFormats } from '../../store/topic-formats.ts'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
-import type { SchemaCache } from '../shared/payloads/schema-decoders.ts'
-import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
-import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
-import { buildExportFilePath } from '../shared/runtime/export-file.ts'
-import { toFileError } from '../shared/runtime/file-error.ts'
-import type { JobRunner } from '../shared/runtime/job-runner.ts'
-import { partialPath } from '../shared/runtime/partial-path.ts'
-import { ServiceThread } from '../shared/runtime/service-thread.ts'
-import { watchValue } from '../shared/runtime/watch.ts'
 import { CopyJob } from './copy-job.ts'
 import { CopyStore, type StoredCopy } from './copy-store.ts'
-import { chooseFileFormat } from './files/choose-file-format.ts'
 import { StagedFiles } from './staged-files.ts'
-import { type PlanCall, type ResolvedSpec, workerContract } from './worker-contract.ts'
 
 /** Maximum number of finished copies in the list, and of copies that can continue. */
 const MAX_FINISHED_COPIES = 50
@@ -125,8 +125,8 @@ export class CopyService {
       schema: async ({ connectionId, topic, id }) => {
         // Imported here, because it loads all codecs.
         const [{ RegistrySchemas }, { createSchemaCache }] = await Promise.all([
-          import('./source-schemas.ts'),
-          import('../shared/payloads/schema-decoders.ts'),
+          import('../../engines/copy/schemas/source-schemas.ts'),
+          import('../../engines/decode/schema-decoders.ts'),
         ])
         this.#schemasFor ??= createSchemaCache(this.#options.clock, null)
         const decoders = this.#schemasFor(this.#options.access.address(connectionId), topic)

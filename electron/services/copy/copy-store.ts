@@ -9,12 +9,12 @@ import { DataDirectoryError, lockDirectory } from '#broker/system/files/director
 import { AppError } from '#contract/errors'
 import { Copy } from '#contract/services/copy'
 import { MaskingRules } from '#contract/services/settings'
+import { checkpointPath, createFirstCheckpoint, openCheckpoints } from '../../engines/copy/checkpoint.ts'
+import { Decisions, ResolvedSpec } from '../../engines/copy/worker-contract.ts'
+import { toFileError } from '../../runtime/file-error.ts'
 import { JsonStore } from '../../store/json-store.ts'
 import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'
-import { toFileError } from '../shared/runtime/file-error.ts'
-import { checkpointPath, createFirstCheckpoint, openCheckpoints } from './checkpoint.ts'
 import { migrateWritePlan } from './migrate-write-plan.ts'
-import { Decisions, ResolvedSpec } from './worker-contract.ts'
 
 const StoredCopy = Copy.omit({ progress: true }).extend({
   spec: ResolvedSpec,

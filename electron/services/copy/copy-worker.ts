@@ -3,13 +3,13 @@
 import { MAX_OUTAGE_MS } from '#broker/system/http/wait-out-outage'
 import { runWorker } from '#broker/system/threads/run-worker'
 import type { ImplementsArea } from '#contract/define'
-import { toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { Outage } from '../shared/cluster/outage.ts'
-import { servePort } from '../shared/runtime/serve-port.ts'
-import { Clients } from './open-source.ts'
-import { planCopy } from './plan-copy.ts'
-import { CopyRun } from './run-copy.ts'
-import { workerContract } from './worker-contract.ts'
+import { toAppError, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { Outage } from '../../engines/cluster/view/outage.ts'
+import { Clients } from '../../engines/copy/open-source.ts'
+import { planCopy } from '../../engines/copy/plan/plan-copy.ts'
+import { CopyRun } from '../../engines/copy/run-copy.ts'
+import { workerContract } from '../../engines/copy/worker-contract.ts'
+import { servePort } from '../../runtime/serve-port.ts'
 
 await runWorker(async (_data: null, port) => {
   const runs = new Map<string, { readonly run: CopyRun; readonly whenEnded: Promise<void> }>()

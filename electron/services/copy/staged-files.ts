@@ -1,7 +1,7 @@
 /** The files in the data directory that copies read: uploads, and SQL results. */
 import fs from 'node:fs/promises'
 import path from 'node:path'
-import { toFileError } from '../shared/runtime/file-error.ts'
+import { toFileError } from '../../runtime/file-error.ts'
 
 /** After this time, a file is deleted unless a copy that can continue reads it. */
 const MAX_AGE_MS = 24 * 3_600_000

@@ -17,10 +17,10 @@ import {
   type RunResult,
 } from '#contract/services/experiments'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { APP_WORKERS } from '../../runtime/app-workers.ts'
+import type { JobContext, JobRunner } from '../../runtime/job-runner.ts'
+import { watchValue } from '../../runtime/watch.ts'
 import { JsonStore } from '../../store/json-store.ts'
-import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
-import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
-import { watchValue } from '../shared/runtime/watch.ts'
 import type { RunMessage } from './experiment-worker.ts'
 import type { RunProgress, RunRequest } from './run-load.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Application } from '#broker/model/applications/application'
-import type { GroupTraffic } from '../shared/cluster/traffic.ts'
+import type { GroupTraffic } from '../../engines/cluster/view/traffic.ts'
 import { buildMap, type FlowFacts } from './build-map.ts'
 
 const group = (groupId: string, topics: string[], clientIds = ['client']): GroupTraffic => ({

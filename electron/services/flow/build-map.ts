@@ -9,8 +9,8 @@ import { queryNameOf } from '#contract/services/ksql'
 import { VERDICT_LABELS } from '#contract/types/verdict'
 import { capitalize } from '#logic/health/forecast-text'
 import { findQueryProblem, findStreamsProblem, type QueryHealth } from '#logic/health/workload-problems'
-import type { GroupTraffic, Traffic } from '../shared/cluster/traffic.ts'
-import { findOwnerByName, listPrefixes, STREAMS_TOPIC } from '../shared/owners/owners.ts'
+import { findOwnerByName, listPrefixes, STREAMS_TOPIC } from '../../engines/cluster/owners/owners.ts'
+import type { GroupTraffic, Traffic } from '../../engines/cluster/view/traffic.ts'
 import type { FlowConnector, FlowProducer } from './read-sources.ts'
 
 export interface FlowFacts {

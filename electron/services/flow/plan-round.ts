@@ -6,7 +6,7 @@
 import { MIB } from '#broker/base/units'
 import type { ScanRange } from '#contract/services/messages'
 import type { SearchBudget } from '#contract/types/search-plan'
-import { countOffsets } from '../shared/records/scan-ranges.ts'
+import { countOffsets } from '../../engines/read/scan-ranges.ts'
 
 /** The share of a topic in one round. A smaller one is not worth a request, and a larger one delays the other topics. */
 const SHARE_LIMITS = { minBytes: MIB, maxBytes: 256 * MIB, minMs: 200, maxMs: 15_000 }

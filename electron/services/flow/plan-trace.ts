@@ -4,10 +4,10 @@ import { partitionKey } from '#broker/base/partition-key'
 import type { Runtime } from '#broker/base/runtime'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { ScanRange } from '#contract/services/messages'
-import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import type { OffsetSource } from '../shared/cluster/outage.ts'
-import { readOffsets } from '../shared/offsets/read-offsets.ts'
-import { withoutPartitionWait, withPartitionWait } from '../shared/records/await-partitions.ts'
+import { readOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
+import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
+import type { OffsetSource } from '../../engines/cluster/view/outage.ts'
+import { withoutPartitionWait, withPartitionWait } from '../../engines/read/await-partitions.ts'
 
 export interface PlannedTopic {
   readonly topic: string

@@ -7,10 +7,10 @@ import { incomplete, selectCaveats, toFailureCaveat, type WithCaveats } from '#c
 import type { ConnectorConfig } from '#contract/services/connect'
 import type { FlowProblem } from '#contract/services/flow'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
-import { listWorkloads } from '../shared/connect/list-workloads.ts'
-import { readWrittenTopics } from '../shared/connect/read-written-topics.ts'
+import type { ClusterAndConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
+import { listWorkloads } from '../../engines/cluster/connect/list-workloads.ts'
+import { readWrittenTopics } from '../../engines/cluster/connect/read-written-topics.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 
 export interface FlowConnector {
   readonly name: string

@@ -9,21 +9,25 @@ import { AppError } from '#contract/errors'
 import { withDoubt } from '#contract/figure'
 import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#contract/services/groups'
 import { sumPartitionLags } from '#logic/health/lag'
-import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { withFollowers } from '../shared/cluster/followers.ts'
-import { describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
-import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { findLagParts } from '../shared/offsets/lag-parts.ts'
+import {
+  COORDINATOR_TIMEOUT_MS,
+  computeLag,
+  readGroupsWithOffsets,
+} from '../../engines/cluster/offsets/group-offsets.ts'
+import { findLagParts } from '../../engines/cluster/offsets/lag-parts.ts'
 import {
   describeLoggedGroups,
   explainLoggedLag,
   isLogged,
   withLoggedGroups,
-} from '../shared/offsets/logged-groups.ts'
-import { readRangesWith } from '../shared/offsets/read-offsets.ts'
-import { findSubscribedTopics } from '../shared/offsets/subscriptions.ts'
-import { listUncommitted, readTopicsOf } from '../shared/offsets/uncommitted.ts'
+} from '../../engines/cluster/offsets/logged-groups.ts'
+import { readRangesWith } from '../../engines/cluster/offsets/read-offsets.ts'
+import { findSubscribedTopics } from '../../engines/cluster/offsets/subscriptions.ts'
+import { listUncommitted, readTopicsOf } from '../../engines/cluster/offsets/uncommitted.ts'
+import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
+import { describeUnreadPartitions } from '../../engines/cluster/view/result-caveats.ts'
 
 /** The state that Kafka reports for a group that does not exist. */
 const UNKNOWN_GROUP_STATE = 'Dead'

@@ -11,10 +11,10 @@ import type { AppServices } from '#contract'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { MemberOffset } from '#contract/services/groups'
-import { formatCommittedOffsets } from '../shared/changes/read-back.ts'
-import { type ClusterAccess, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
-import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
+import { formatCommittedOffsets } from '../../engines/change/read-back.ts'
+import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
+import { type ClusterAccess, toAppError, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { fetchTopicMetadata } from '../../engines/read/scan-ranges.ts'
 
 type Service = Pick<AppServices['groups'], 'join' | 'assignments' | 'commit'>
 type AssignedPartition = TopicPartition & { readonly committed: { readonly offset: number } | null }

@@ -10,28 +10,31 @@ import type { GroupSummary } from '#contract/services/groups'
 import { computeGroupDetailMs } from '#logic/connections/refresh-pace'
 import { UNKNOWN_LAG_REASON } from '#logic/health/lag'
 import {
-  type ClusterAccess,
-  formatItemError,
-  toAppError,
-  withAppErrors,
-} from '../shared/cluster/cluster-access.ts'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { isOfflineCoordinator, listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
-import { describeSilentCoordinators, namePartitions } from '../shared/cluster/result-caveats.ts'
-import {
   COORDINATOR_TIMEOUT_MS,
   findWorstTopic,
   readGroupsWithOffsets,
-} from '../shared/offsets/group-offsets.ts'
+} from '../../engines/cluster/offsets/group-offsets.ts'
 import {
   describeLoggedGroups,
   explainLoggedLag,
   isLogged,
   readLoggedGroups,
   withLoggedGroups,
-} from '../shared/offsets/logged-groups.ts'
-import { readLags } from '../shared/offsets/read-lags.ts'
-import { findSubscribedTopics } from '../shared/offsets/subscriptions.ts'
+} from '../../engines/cluster/offsets/logged-groups.ts'
+import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
+import { findSubscribedTopics } from '../../engines/cluster/offsets/subscriptions.ts'
+import {
+  type ClusterAccess,
+  formatItemError,
+  toAppError,
+  withAppErrors,
+} from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import {
+  isOfflineCoordinator,
+  listGroupsOfAllCoordinators,
+} from '../../engines/cluster/view/missing-coordinators.ts'
+import { describeSilentCoordinators, namePartitions } from '../../engines/cluster/view/result-caveats.ts'
 import { deleteGroup } from './delete-group.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
 import { createGroupMembers } from './group-members.ts'

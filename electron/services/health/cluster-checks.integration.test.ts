@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 import { findMissingController, findUnwritablePartitions } from './cluster-checks.ts'
 
 it('finds a partition that refuses writes, and a dead controller, while all brokers are up', async ({

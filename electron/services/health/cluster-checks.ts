@@ -10,8 +10,8 @@ import { asSentence } from '#broker/data/text/sentence'
 import { advice, type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/services/health'
 import { REASSIGNMENT_ID } from '#logic/health/attention'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { readController } from '../shared/cluster/read-controller.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { readController } from '../../engines/cluster/view/read-controller.ts'
 
 /** The first request finds a healthy controller. Both together last longer than an election. */
 const CONTROLLER_TIMEOUTS_MS = [1_500, 2_500] as const

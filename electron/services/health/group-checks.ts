@@ -5,9 +5,9 @@ import { asSentence } from '#broker/data/text/sentence'
 import { mergeCaveats, toFailureCaveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/services/health'
 import { findStreamsProblem } from '#logic/health/workload-problems'
-import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
-import { COORDINATOR_TIMEOUT_MS } from '../shared/offsets/group-offsets.ts'
-import { isRefusal } from '../shared/rights/refusals.ts'
+import { COORDINATOR_TIMEOUT_MS } from '../../engines/cluster/offsets/group-offsets.ts'
+import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
+import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
 import type { Findings } from './cluster-checks.ts'
 
 type Problem = Omit<AttentionItem, 'since'>

@@ -14,10 +14,10 @@ import { queryNameOf } from '#contract/services/ksql'
 import type { LocalClusterStatus } from '#contract/services/local-cluster'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { DEAD_LETTER_TOPIC_PATTERN, findQueryProblem, findStoppedSide } from '#logic/health/workload-problems'
-import type { ReachableLab } from '../shared/cluster/reachable-lab.ts'
-import type { Traffic } from '../shared/cluster/traffic.ts'
-import { listWorkloads } from '../shared/connect/list-workloads.ts'
-import { findRunningServices, type ServiceSources } from '../shared/owners/running-services.ts'
+import { listWorkloads } from '../../engines/cluster/connect/list-workloads.ts'
+import { findRunningServices, type ServiceSources } from '../../engines/cluster/owners/running-services.ts'
+import type { ReachableLab } from '../../engines/cluster/view/reachable-lab.ts'
+import type { Traffic } from '../../engines/cluster/view/traffic.ts'
 import {
   findMissingController,
   findReassignments,

@@ -6,8 +6,8 @@ import type { GroupStats } from '#contract/services/history'
 import { type ConnectionId, fromAssistantId, isLocalId } from '#contract/values'
 import { findAttentionItems, findUnknownDelays } from '#logic/health/attention'
 import { downControllersIfQuorumLost, markDownBrokers } from '#logic/health/down-nodes'
-import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import { SlowSources } from '../shared/runtime/slow-sources.ts'
+import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import { SlowSources } from '../../runtime/slow-sources.ts'
 import {
   BROKER_CHECKS,
   type CheckResult,

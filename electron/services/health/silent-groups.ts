@@ -3,9 +3,9 @@ import type { Clock } from '#broker/base/clock'
 import { formatFigure, numberOf, withDoubt } from '#contract/figure'
 import type { AttentionItem } from '#contract/services/health'
 import { toGroupItemId, toSilentItemId } from '#logic/health/attention'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { explainLoggedLag, readLoggedGroups } from '../shared/offsets/logged-groups.ts'
-import { readLags } from '../shared/offsets/read-lags.ts'
+import { explainLoggedLag, readLoggedGroups } from '../../engines/cluster/offsets/logged-groups.ts'
+import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 
 const MAX_LISTED_GROUPS = 3
 

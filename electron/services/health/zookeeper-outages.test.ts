@@ -7,8 +7,8 @@ import { createTestClient, KAFKA_2_1, serveMetadata } from '#broker/client/testi
 import { describeConfigs } from '#broker/protocol/generated/describe-configs'
 import { FakeBroker } from '#broker/testing/fake-broker'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { Link } from '../shared/cluster/link.ts'
+import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { Link } from '../../engines/cluster/view/link.ts'
 import { ZooKeeperOutages } from './zookeeper-outages.ts'
 
 const { signal } = new AbortController()

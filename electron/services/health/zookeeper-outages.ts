@@ -20,8 +20,8 @@ import { metadata } from '#broker/protocol/generated/metadata'
 import { errorNameOf } from '#broker/protocol/kafka-error'
 import type { AttentionItem } from '#contract/services/health'
 import { formatRoughDuration } from '#logic/health/forecast-text'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 import { JsonStore } from '../../store/json-store.ts'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 
 /** Longer than the timeout of a request, after which the client regards the thread as held. */
 const CHECK_TIMEOUT_MS = 60_000

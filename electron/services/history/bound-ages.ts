@@ -3,8 +3,8 @@
 import type { TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { withFollowers } from '../shared/cluster/followers.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
 
 /** Each costs one request to each leader. */
 const AGES_MS = [1, 5, 15, 30, 60, 120, 240, 480, 1_440, 10_080].map((minutes) => minutes * MINUTE_MS)

@@ -6,9 +6,9 @@
 import { KafkaError, type TopicPartition } from '#broker'
 import { KIB } from '#broker/base/units'
 import { MAX_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { withFollowers } from '../shared/cluster/followers.ts'
-import { LOOKUP_TIMEOUT_MS } from '../shared/offsets/offsets-at-times.ts'
+import { LOOKUP_TIMEOUT_MS } from '../../engines/cluster/offsets/offsets-at-times.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
 import { readNextRecords } from './read-next-records.ts'
 
 /** A bar is a peak if it has this many times the mean of the filled bars, of which there must be some. */

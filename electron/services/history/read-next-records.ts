@@ -3,10 +3,10 @@
 import { KafkaError, type RecordSource, type TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { EARLIEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { withFollowers } from '../shared/cluster/followers.ts'
-import { readOffsets } from '../shared/offsets/read-offsets.ts'
-import { countRecords } from '../shared/records/count-records.ts'
+import { countRecords } from '../../engines/cluster/offsets/count-records.ts'
+import { readOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
 
 /** What a partition costs in a request and its response, beside its batches. */
 const PARTITION_BYTES = 128

@@ -6,13 +6,21 @@ import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { type Caveat } from '#contract/caveat'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#logic/health/lag'
-import { withFollowers } from '../shared/cluster/followers.ts'
-import { addOfflineCoordinators, OFFSETS_TOPIC } from '../shared/cluster/missing-coordinators.ts'
-import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
-import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { readEndOffsetsWith, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
-import { findSubscribedTopics, listMemberTopics } from '../shared/offsets/subscriptions.ts'
-import { readLogEnds, readUncommitted, type UncommittedPartition } from '../shared/offsets/uncommitted.ts'
+import {
+  computeLag,
+  type GroupWithOffsets,
+  readGroupsWithOffsets,
+} from '../../engines/cluster/offsets/group-offsets.ts'
+import { readEndOffsetsWith, STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
+import { findSubscribedTopics, listMemberTopics } from '../../engines/cluster/offsets/subscriptions.ts'
+import {
+  readLogEnds,
+  readUncommitted,
+  type UncommittedPartition,
+} from '../../engines/cluster/offsets/uncommitted.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
+import { addOfflineCoordinators, OFFSETS_TOPIC } from '../../engines/cluster/view/missing-coordinators.ts'
+import { listUnreadGroups } from '../../engines/cluster/view/result-caveats.ts'
 import type { GroupPartitionSample, GroupReading } from './group-reading.ts'
 import type { GroupProgress } from './verdict/progress.ts'
 

@@ -10,16 +10,16 @@ import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
 import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
 import type { Written, WrittenTopic } from '#contract/types/written'
-import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { withFollowers } from '../shared/cluster/followers.ts'
 import {
   findOffsetsAtTimes,
   type ListedOffset,
   samplePartitions,
-} from '../shared/offsets/offsets-at-times.ts'
-import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
-import { toOperations } from '../shared/rights/rights.ts'
+} from '../../engines/cluster/offsets/offsets-at-times.ts'
+import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
+import { toOperations } from '../../engines/cluster/rights/rights.ts'
+import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
 import { findDisorderedLogs } from './find-disorder.ts'
 
 const BAR_COUNT = 25

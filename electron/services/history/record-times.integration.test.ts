@@ -2,8 +2,8 @@ import { expect, it, onTestFinished } from 'vitest'
 import { systemRuntime } from '#broker'
 import { HOUR_MS, KIB } from '#broker/base/units'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { Link } from '../shared/cluster/link.ts'
+import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { Link } from '../../engines/cluster/view/link.ts'
 import { readRecordTimes, type WaitingPosition } from './record-times.ts'
 
 const RECORD_COUNT = 30

@@ -11,8 +11,8 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { ConnectorLogEntry } from '#contract/services/connect'
 import { JavaStatus } from '#contract/services/java-plugins'
-import { withGracePeriod } from '../shared/changes/grace-period.ts'
-import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import { withGracePeriod } from '../../engines/change/grace-period.ts'
+import type { ClusterAndConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
 import type { OwnWorkers } from './own-workers.ts'
 
 export function createJavaPluginsService(

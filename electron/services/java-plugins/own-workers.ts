@@ -9,8 +9,8 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { ConnectionProfile } from '#contract/services/connections'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
-import type { ConnectEndpoint } from '../shared/connect/connect-client.ts'
+import type { ConnectEndpoint } from '../../engines/cluster/connect/connect-client.ts'
+import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
 
 /** Each worker is a thread. */
 const MAX_WORKERS = 8

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import type { Job } from '#contract/services/jobs'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
+import type { NewActivityEntry } from '../../engines/cluster/view/cluster-access.ts'
 import { JobManager, MAX_RUNNING_JOBS } from './jobs.ts'
 
 const context = { signal: new AbortController().signal }

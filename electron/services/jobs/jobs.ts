@@ -7,9 +7,9 @@ import { Listeners } from '#broker/model/listeners'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Job, JobProgress } from '#contract/services/jobs'
-import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
-import type { JobContext, JobRunner, JobSpec } from '../shared/runtime/job-runner.ts'
-import { watchValue } from '../shared/runtime/watch.ts'
+import type { RecordActivity } from '../../engines/cluster/view/cluster-access.ts'
+import type { JobContext, JobRunner, JobSpec } from '../../runtime/job-runner.ts'
+import { watchValue } from '../../runtime/watch.ts'
 
 /** Maximum number of running jobs. */
 export const MAX_RUNNING_JOBS = 20

@@ -6,8 +6,8 @@ import type { HttpEndpoint } from '#broker/system/http/http-client'
 import { AppError } from '#contract/errors'
 import type { ConnectionProfile } from '#contract/services/connections'
 import { type ConnectionId, fromAssistantId } from '#contract/values'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
-import type { EngineService } from '../shared/engines/engine-client.ts'
+import type { EngineService } from '../../engines/cluster/streaming/engine-client.ts'
+import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
 
 /** Each server is a thread. */
 const MAX_SERVERS = 8

@@ -23,8 +23,8 @@ import { Listeners } from '#broker/model/listeners'
 import { basicAuthorization, type HttpEndpoint } from '#broker/system/http/http-client'
 import { AppError } from '#contract/errors'
 import type { PortClash, PortOwner } from '#contract/services/local-cluster'
-import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
-import type { Deployment } from '../shared/compose-files/read-deployment.ts'
+import type { WatchedNode } from '../../engines/cluster/view/watched-nodes.ts'
+import type { Deployment } from '../../engines/project/read-deployment.ts'
 import { ClusterRest, type RestOptions } from './cluster-rest.ts'
 import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
 import { HostedDemo, type HostedDemoOptions } from './hosted-demo.ts'
@@ -516,7 +516,7 @@ export class ClusterHost {
     const deployment = this.#deployment
     if (deployment === undefined || (!isFullStart && this.#report !== undefined)) return
     const services = this.services.running
-    const { finishDeployment } = await import('../shared/compose-files/finish-deployment.ts')
+    const { finishDeployment } = await import('../../engines/project/finish-deployment.ts')
     if (!isRestart || this.#report === undefined)
       this.#report = await finishDeployment(cluster, services, deployment, { isInApp: run === undefined })
     await run?.afterStart({ cluster, services, deployment, report: this.#report, isRestart })

@@ -4,7 +4,7 @@ import { describeError } from '#broker/base/logger'
 import { asSentence } from '#broker/data/text/sentence'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
+import type { JobContext, JobRunner } from '../../runtime/job-runner.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
 import { DATA_IN_USE } from './node-actions.ts'
 

@@ -7,8 +7,8 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/services/local-cluster'
 import type { ConnectionId } from '#contract/values'
-import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
-import { summarizeCopy } from '../shared/cluster/summarize-copy.ts'
+import type { RecordActivity } from '../../engines/cluster/view/cluster-access.ts'
+import { summarizeCopy } from '../../engines/cluster/view/summarize-copy.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
 
 type Methods = Pick<AppServices['exactCopy'], 'describe' | 'open' | 'origin' | 'startAgain'>

@@ -2,8 +2,8 @@
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { AppError } from '#contract/errors'
-import { inParallel } from '../shared/runtime/in-parallel.ts'
-import type { JobContext } from '../shared/runtime/job-runner.ts'
+import { inParallel } from '../../runtime/in-parallel.ts'
+import type { JobContext } from '../../runtime/job-runner.ts'
 
 /** A copy leaves this much space, because other clusters write to the same disk. */
 const RESERVED_BYTES = 100_000_000

@@ -9,7 +9,7 @@ import {
   type ServiceName,
 } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
-import type { Deployment } from '../shared/compose-files/read-deployment.ts'
+import type { Deployment } from '../../engines/project/read-deployment.ts'
 import type { KeptPorts } from './kept-ports.ts'
 import { withPortAdvice } from './project-files.ts'
 

@@ -3,7 +3,7 @@ import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+import type { RecordActivity } from '../../engines/cluster/view/cluster-access.ts'
 import type { LocalClusters } from './local-clusters.ts'
 
 type Service = AppServices['localCluster']

@@ -5,7 +5,7 @@ import { type PasswordStore, type PortChange, SHORT_INTERVAL_CONFIGS } from '#br
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { planContainers } from './plan-containers.ts'
 import { followProject } from './project-files.ts'
-import type { TerminalRun } from './terminal-run.ts'
+import type { TerminalRun } from './terminal/terminal-run.ts'
 
 export interface HostedClusterOptions {
   readonly dataDirectory: string

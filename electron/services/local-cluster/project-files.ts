@@ -4,10 +4,10 @@ import { describeError } from '#broker/base/logger'
 import { isPortInUse } from '#broker/system/ports/claim-port'
 import { AppError } from '#contract/errors'
 import type { LocalClusterSettings, Project } from '#contract/services/local-cluster'
-import type { DeploymentSource } from '../shared/compose-files/read-deployment.ts'
+import type { DeploymentSource } from '../../engines/project/read-deployment.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { listFilePorts } from './kept-ports.ts'
-import type { TerminalRun } from './terminal-run.ts'
+import type { TerminalRun } from './terminal/terminal-run.ts'
 
 interface StartFacts {
   readonly containers: ContainerOptions | undefined
@@ -67,5 +67,5 @@ export function withPortAdvice(cause: unknown): unknown {
 
 /** @throws AppError with code `invalid-input`. */
 export async function readProjectFiles(source: DeploymentSource | Project) {
-  return (await import('../shared/compose-files/read-deployment.ts')).readDeployment(source)
+  return (await import('../../engines/project/read-deployment.ts')).readDeployment(source)
 }

@@ -10,7 +10,7 @@ import type { LocalCluster } from '#broker'
 import { renameSync } from '#broker/system/files/held-files'
 import { AppError } from '#contract/errors'
 import { ClusterSnapshot, MAX_CLUSTER_SNAPSHOTS, SnapshotId } from '#contract/services/local-cluster'
-import type { JobContext } from '../shared/runtime/job-runner.ts'
+import type { JobContext } from '../../runtime/job-runner.ts'
 import { copyFiles } from './copy-files.ts'
 
 const FORMAT_VERSION = 1

@@ -14,9 +14,9 @@ import {
   withCsvTopic,
   withJsonTopic,
 } from '#logic/records/record-text'
-import { LetterCases } from '../shared/records/letter-cases.ts'
-import { toFileError } from '../shared/runtime/file-error.ts'
-import { partialPath } from '../shared/runtime/partial-path.ts'
+import { LetterCases } from '../../engines/read/filters/letter-cases.ts'
+import { toFileError } from '../../runtime/file-error.ts'
+import { partialPath } from '../../runtime/partial-path.ts'
 
 type Target = Pick<z.infer<typeof messages.export.input>, 'format' | 'csvForm' | 'allow'> & {
   readonly filters: readonly RecordFilter[]

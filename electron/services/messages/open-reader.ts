@@ -1,8 +1,8 @@
 /** Creates the service that fetches, decodes and filters records, with its own connections. */
 import { systemRuntime } from '#broker'
-import { ClientCache } from '../shared/cluster/client-cache.ts'
-import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
-import { createSpareThreads } from './prefilter-pool.ts'
+import { ClientCache } from '../../engines/cluster/view/client-cache.ts'
+import { createSchemaCache } from '../../engines/decode/schema-decoders.ts'
+import { createSpareThreads } from '../../engines/read/prefilter/prefilter-pool.ts'
 import { createRecordsService, type RecordsService } from './records-service.ts'
 
 export interface Reader {

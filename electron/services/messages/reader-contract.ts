@@ -17,9 +17,9 @@ import type {
 } from '#contract/services/messages'
 import type { DeclaredField } from '#contract/types/declared-field'
 import type { PayloadFormats } from '#contract/types/payload-formats'
-import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import type { HeaderRowEvent, RowContent } from '../shared/records/header-rows.ts'
-import type { TopicEvent } from '../shared/records/topic-events.ts'
+import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { HeaderRowEvent, RowContent } from '../../engines/read/header-rows.ts'
+import type { TopicEvent } from '../../engines/read/topic-events.ts'
 
 export interface ScanCall extends ClusterAddress {
   readonly input: ScanInput | TopicsScan

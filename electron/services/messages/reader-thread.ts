@@ -1,8 +1,8 @@
 /** The worker thread that fetches, decodes and filters records for the `messages` service. */
 
 import type { Logger } from '#broker/base/logger'
-import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
-import { ServiceThread } from '../shared/runtime/service-thread.ts'
+import { APP_WORKERS } from '../../runtime/app-workers.ts'
+import { ServiceThread } from '../../runtime/service-thread.ts'
 import type { Reader } from './open-reader.ts'
 import { readerContract } from './reader-contract.ts'
 import type { RecordsService } from './records-service.ts'

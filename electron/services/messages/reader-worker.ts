@@ -4,7 +4,7 @@
  */
 
 import { runWorker } from '#broker/system/threads/run-worker'
-import { servePort } from '../shared/runtime/serve-port.ts'
+import { servePort } from '../../runtime/serve-port.ts'
 import { openReader } from './open-reader.ts'
 import { readerContract } from './reader-contract.ts'
 

@@ -15,14 +15,18 @@ import {
 } from '#contract/services/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { looksLikeXml } from '#logic/records/xml-text'
-import { decodeAs, encodeAs, openSchemaFiles } from '../shared/payloads/payload-format.ts'
-import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
-import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import type { PayloadWithDecoder } from '../shared/payloads/schema-matcher.ts'
-import { findSchemaPayload, findVendorPayload, type PayloadPart } from '../shared/payloads/schema-payload.ts'
-import { showsNumberKey } from '../shared/records/masked-view.ts'
-import { maskPayload } from './mask-records.ts'
-import { decodeValuePrefix, toPayload } from './payload.ts'
+import { decodeAs, encodeAs, openSchemaFiles } from '../../engines/decode/payload-format.ts'
+import { RecordDecoder } from '../../engines/decode/record-decoder.ts'
+import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
+import type { PayloadWithDecoder } from '../../engines/decode/schema-matcher.ts'
+import {
+  findSchemaPayload,
+  findVendorPayload,
+  type PayloadPart,
+} from '../../engines/decode/schema-payload.ts'
+import { showsNumberKey } from '../../engines/read/filters/masked-view.ts'
+import { maskPayload } from '../../engines/read/rows/mask-records.ts'
+import { decodeValuePrefix, toPayload } from '../../engines/read/rows/payload.ts'
 
 /** A few compressed bytes can have a very long text. */
 const MAX_WHOLE_TEXT_CHARACTERS = 8 * MAX_UNTRUNCATED_VALUE_BYTES

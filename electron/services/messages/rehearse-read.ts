@@ -2,7 +2,7 @@ import { assert } from '#broker/base/assert'
 import { isCrcValid, readBatchHeader } from '#broker/protocol/record-batch'
 import { encodeBatch, forEachRecord } from '#broker/protocol/record-batch-records'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
-import { toRecordRow } from './record-rows.ts'
+import { toRecordRow } from '../../engines/read/rows/record-rows.ts'
 
 /** Enough for the batch to need the native checksum and decoder, and for V8 to optimize the loop over its records. */
 const RECORD_COUNT = 2_000

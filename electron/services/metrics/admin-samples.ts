@@ -5,9 +5,9 @@ import { partitionKey } from '#broker/base/partition-key'
 import type { MetricEvent } from '#contract/services/metrics'
 import type { MetricId } from '#contract/types/metric-catalog'
 import { countLogOffsets } from '#logic/health/lag'
-import { findFullestDisk } from '../shared/cluster/fullest-disk.ts'
-import type { UncommittedPartition } from '../shared/offsets/uncommitted.ts'
-import { isRefusal } from '../shared/rights/refusals.ts'
+import type { UncommittedPartition } from '../../engines/cluster/offsets/uncommitted.ts'
+import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
+import { findFullestDisk } from '../../engines/cluster/view/fullest-disk.ts'
 import type { Sample } from './sample.ts'
 
 export type Metadata = Awaited<ReturnType<KafkaClient['metadata']>>

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { openRegistry } from '../shared/payloads/open-registry.ts'
+import { openRegistry } from '../../engines/decode/open-registry.ts'
 import { copySchemas } from './copy-schemas.ts'
 
 async function startRegistry() {

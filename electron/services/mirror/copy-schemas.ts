@@ -21,10 +21,10 @@ import { asSentence } from '#broker/data/text/sentence'
 import { nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { carryOut, combineReadings, compareValue, type Reading } from '../shared/changes/carry-out.ts'
-import { withGracePeriod } from '../shared/changes/grace-period.ts'
-import { APPLIED, describeOutcome, findDoubt, mayHaveEffect } from '../shared/changes/outcome.ts'
-import { describeLeftSettings } from '../shared/payloads/left-settings.ts'
+import { carryOut, combineReadings, compareValue, type Reading } from '../../engines/change/carry-out.ts'
+import { withGracePeriod } from '../../engines/change/grace-period.ts'
+import { APPLIED, describeOutcome, findDoubt, mayHaveEffect } from '../../engines/change/outcome.ts'
+import { describeLeftSettings } from '../../engines/decode/left-settings.ts'
 
 const MAX_VERSIONS = 1_000
 const Mode = z.object({ mode: z.string() })

@@ -12,7 +12,7 @@ import {
 } from '#broker/ecosystem/connect/index'
 import { AppError } from '#contract/errors'
 import type { ServerFinding } from '#contract/services/connect'
-import { ClientCache, type ThreadClient } from '../shared/cluster/client-cache.ts'
+import { ClientCache, type ThreadClient } from '../../engines/cluster/view/client-cache.ts'
 import type { MirrorCall, SideAddress } from './worker-contract.ts'
 
 /** What no call has used for this long is closed. */

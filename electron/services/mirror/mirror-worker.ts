@@ -1,8 +1,8 @@
 /** The entry point of the worker thread that reads both sides of mirrors. It writes nothing. */
 import { runWorker } from '#broker/system/threads/run-worker'
 import type { ImplementsArea } from '#contract/define'
-import { toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { servePort } from '../shared/runtime/serve-port.ts'
+import { toAppError, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { servePort } from '../../runtime/serve-port.ts'
 import { inspectSides } from './inspect-sides.ts'
 import { type MirrorView, MirrorViews } from './mirror-view.ts'
 import { readStatus } from './read-status.ts'

@@ -9,7 +9,7 @@ import { decodeHeartbeat, HEARTBEATS_TOPIC } from '#broker/ecosystem/connect/ind
 import { incomplete } from '#contract/caveat'
 import type { ServerFinding } from '#contract/services/connect'
 import type { GroupPosition, MirrorStatus, PartitionLag } from '#contract/services/mirror'
-import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { readEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
 import { checkSchemaIds } from './check-schema-ids.ts'
 import { findGaps, findOpenTransactions } from './find-gaps.ts'
 import type { MirrorView, SideName } from './mirror-view.ts'

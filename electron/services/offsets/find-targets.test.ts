@@ -3,7 +3,7 @@ import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { partitionKey } from '#broker/base/partition-key'
 import type { ResetStrategy } from '#contract/services/offsets'
-import type { GroupPosition } from '../shared/offsets/group-positions.ts'
+import type { GroupPosition } from '../../engines/cluster/offsets/group-positions.ts'
 import { findTargets, readCopiedOffsets, type TargetLookupContext } from './find-targets.ts'
 import { planOffset } from './plan-offset.ts'
 

@@ -13,9 +13,9 @@ import type { ResetStrategy } from '#contract/services/offsets'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { withExplicitNames } from '#logic/filter/shadowed-names'
-import { COORDINATOR_TIMEOUT_MS } from '../shared/offsets/group-offsets.ts'
-import type { GroupPosition, TopicPartition } from '../shared/offsets/group-positions.ts'
-import { readOffsets } from '../shared/offsets/read-offsets.ts'
+import { COORDINATOR_TIMEOUT_MS } from '../../engines/cluster/offsets/group-offsets.ts'
+import type { GroupPosition, TopicPartition } from '../../engines/cluster/offsets/group-positions.ts'
+import { readOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
 import type { ResetTarget } from './plan-offset.ts'
 
 /** Maximum number of partitions that are searched in parallel for the first matching record. */

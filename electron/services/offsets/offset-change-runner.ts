@@ -11,9 +11,9 @@ import { partitionKey } from '#broker/base/partition-key'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/services/offsets'
 import type { ConnectionId, Identity } from '#contract/values'
-import type { ChangeOutcome } from '../shared/changes/change-handler.ts'
-import { findReplacement, readIdentities } from '../shared/changes/identity.ts'
-import { toOutcomeFields, UNANSWERED } from '../shared/changes/logged-change.ts'
+import type { ChangeOutcome } from '../../engines/change/change-handler.ts'
+import { findReplacement, readIdentities } from '../../engines/change/identity.ts'
+import { toOutcomeFields, UNANSWERED } from '../../engines/change/logged-change.ts'
 import {
   APPLIED,
   mayHaveEffect,
@@ -21,8 +21,8 @@ import {
   type Outcome,
   requireApplied,
   toOutcome,
-} from '../shared/changes/outcome.ts'
-import type { ClusterAccess, NewActivityEntry } from '../shared/cluster/cluster-access.ts'
+} from '../../engines/change/outcome.ts'
+import { changeOffsets } from '../../engines/change/write-offsets.ts'
 import {
   formatOffsets,
   nonEmptyGroupError,
@@ -30,9 +30,9 @@ import {
   type RejectedChange,
   toOffsetsChange,
   toSavedOffsets,
-} from '../shared/offsets/change-offsets.ts'
-import type { GroupState } from '../shared/offsets/group-positions.ts'
-import { changeOffsets } from '../shared/offsets/write-offsets.ts'
+} from '../../engines/cluster/offsets/change-offsets.ts'
+import type { GroupState } from '../../engines/cluster/offsets/group-positions.ts'
+import type { ClusterAccess, NewActivityEntry } from '../../engines/cluster/view/cluster-access.ts'
 import type { SnapshotStore } from './snapshot-store.ts'
 
 /** An offset change that has passed the connection's read-only and confirmation checks. */

@@ -9,13 +9,12 @@ import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/services/changes'
 import { offsets as offsetsArea, type PlannedOffset } from '#contract/services/offsets'
 import type { ConnectionId } from '#contract/values'
-import { sentOnce } from '../shared/changes/carry-out.ts'
-import type { ChangeContext, ChangeOutcome, ChangeRunners } from '../shared/changes/change-handler.ts'
-import { readIdentities } from '../shared/changes/identity.ts'
-import { runCheckedRequest } from '../shared/changes/logged-change.ts'
-import { APPLIED, notSent, requireApplied } from '../shared/changes/outcome.ts'
-import { type ClusterAccess, formatKafkaCommand, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { checkWriteProtection, type Profiles } from '../shared/guards/write-protection.ts'
+import { sentOnce } from '../../engines/change/carry-out.ts'
+import type { ChangeContext, ChangeOutcome, ChangeRunners } from '../../engines/change/change-handler.ts'
+import { readIdentities } from '../../engines/change/identity.ts'
+import { runCheckedRequest } from '../../engines/change/logged-change.ts'
+import { APPLIED, notSent, requireApplied } from '../../engines/change/outcome.ts'
+import { checkWriteProtection, type Profiles } from '../../engines/change/write-protection.ts'
 import {
   assertGroupIsEmpty,
   assertNoNewCommits,
@@ -23,9 +22,14 @@ import {
   checkSnapshot,
   type OffsetChange,
   toSavedOffsets,
-} from '../shared/offsets/change-offsets.ts'
-import { type GroupState, readPositions } from '../shared/offsets/group-positions.ts'
-import type { JobRunner } from '../shared/runtime/job-runner.ts'
+} from '../../engines/cluster/offsets/change-offsets.ts'
+import { type GroupState, readPositions } from '../../engines/cluster/offsets/group-positions.ts'
+import {
+  type ClusterAccess,
+  formatKafkaCommand,
+  withAppErrors,
+} from '../../engines/cluster/view/cluster-access.ts'
+import type { JobRunner } from '../../runtime/job-runner.ts'
 import { findFirstRecord, findTargets, readCopiedOffsets, type TargetLookupContext } from './find-targets.ts'
 import { OffsetChangeRunner, type PermittedChange } from './offset-change-runner.ts'
 import { PlanCounter } from './plan-counter.ts'

@@ -5,9 +5,9 @@ import { partitionKey } from '#broker/base/partition-key'
 import { MIB, MINUTE_MS } from '#broker/base/units'
 import { exactFigure, numberOf } from '#contract/figure'
 import type { PlannedOffset } from '#contract/services/offsets'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { countRecords, type RangeCount } from '../shared/records/count-records.ts'
-import { countOffsets } from '../shared/records/scan-ranges.ts'
+import { countRecords, type RangeCount } from '../../engines/cluster/offsets/count-records.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { countOffsets } from '../../engines/read/scan-ranges.ts'
 
 /** What one plan may read. */
 const BUDGETS = {

@@ -3,8 +3,8 @@
 import { clampInt64, type Int64, int64ToJson } from '#broker/base/int64'
 import { exactFigure, withDoubt } from '#contract/figure'
 import { boundRereadAndSkipped, type PlannedOffset } from '#contract/services/offsets'
-import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import type { GroupPosition } from '../shared/offsets/group-positions.ts'
+import type { GroupPosition } from '../../engines/cluster/offsets/group-positions.ts'
+import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
 
 /** The offset that a reset strategy selects, before it is clamped to the log's offset range. */
 export type ResetTarget =

@@ -1,8 +1,8 @@
 /** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
 import { SECOND_MS } from '#broker/base/units'
 import type { PlannedOffset, ResetStrategy } from '#contract/services/offsets'
-import { type ClusterAddress, formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
-import type { GroupState } from '../shared/offsets/group-positions.ts'
+import type { GroupState } from '../../engines/cluster/offsets/group-positions.ts'
+import { type ClusterAddress, formatKafkaCommand } from '../../engines/cluster/view/cluster-access.ts'
 
 /** The file name that is passed to `--from-file`. */
 export const OFFSETS_FILE = 'offsets.csv'

@@ -4,8 +4,8 @@ import type { Clock } from '#broker/base/clock'
 import { MINUTE_MS } from '#broker/base/units'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { OffsetSnapshot } from '#contract/services/offsets'
-import { formatOffsets } from '../shared/offsets/change-offsets.ts'
-import type { GroupState } from '../shared/offsets/group-positions.ts'
+import { formatOffsets } from '../../engines/cluster/offsets/change-offsets.ts'
+import type { GroupState } from '../../engines/cluster/offsets/group-positions.ts'
 
 const MAX_WATCHED_GROUPS = 100
 /** Two plans that are further apart say nothing about the present, and a warning lasts this long. */

@@ -11,8 +11,8 @@ import { AppError } from '#contract/errors'
 import type { OffsetSnapshot } from '#contract/services/offsets'
 import type { ConnectionId } from '#contract/values'
 import { Identity } from '#contract/values'
+import type { SavedOffset } from '../../engines/cluster/offsets/change-offsets.ts'
 import type { Database, SqlRow } from '../../store/database.ts'
-import type { SavedOffset } from '../shared/offsets/change-offsets.ts'
 
 /** Maximum number of snapshots of a group. The oldest snapshots are deleted first. */
 export const MAX_SNAPSHOTS_PER_GROUP = 100

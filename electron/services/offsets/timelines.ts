@@ -8,9 +8,9 @@ import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
-import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import type { TopicPartition } from '../shared/offsets/group-positions.ts'
-import { createTimeLookup, readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
+import type { TopicPartition } from '../../engines/cluster/offsets/group-positions.ts'
+import { createTimeLookup, readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
+import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
 
 type TimelinesInput = Parameters<AppServices['offsets']['timelines']>[0]
 type Timelines = Awaited<ReturnType<AppServices['offsets']['timelines']>>

@@ -7,8 +7,8 @@ import { Listeners } from '#broker/model/listeners'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/services/offsets'
-import type { JobRunner } from '../shared/runtime/job-runner.ts'
-import { watchValue } from '../shared/runtime/watch.ts'
+import type { JobRunner } from '../../runtime/job-runner.ts'
+import { watchValue } from '../../runtime/watch.ts'
 import type { GroupKey } from './snapshot-store.ts'
 
 /** How often a waiting reset checks whether its group is empty. */

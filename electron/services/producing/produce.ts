@@ -8,10 +8,10 @@ import { type Clock, delay } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/services/producing'
-import { RecordWrite } from '../shared/changes/record-write.ts'
-import { toAppError } from '../shared/cluster/cluster-access.ts'
-import type { RecordParts } from '../shared/payloads/topic-fitter.ts'
-import { PRODUCE_TIMEOUT_MS, readTopicMetadata } from '../shared/payloads/topic-sample.ts'
+import { RecordWrite } from '../../engines/change/record-write.ts'
+import { toAppError } from '../../engines/cluster/view/cluster-access.ts'
+import type { RecordParts } from '../../engines/write/topic-fitter.ts'
+import { PRODUCE_TIMEOUT_MS, readTopicMetadata } from '../../engines/write/topic-sample.ts'
 
 /**
  * The producer's `delivery.timeout.ms`. It expires before `PRODUCE_TIMEOUT_MS`, so that the user sees the producer's

@@ -16,25 +16,25 @@ import {
   MAX_BATCH_RECORDS,
   type PayloadInput,
 } from '#contract/services/producing'
-import { receiveBytes } from '../../host/contract-bytes.ts'
+import { findLines } from '#logic/records/line-bytes'
 import {
   describeWriteFailure,
   toBatchOutcomeFields,
   type WriteFailure,
-} from '../shared/changes/logged-change.ts'
-import { findDoubt } from '../shared/changes/outcome.ts'
-import { RecordWrite } from '../shared/changes/record-write.ts'
-import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+} from '../../engines/change/logged-change.ts'
+import { findDoubt } from '../../engines/change/outcome.ts'
+import { RecordWrite } from '../../engines/change/record-write.ts'
+import type { RecordActivity } from '../../engines/cluster/view/cluster-access.ts'
+import { isUtf8 } from '../../engines/decode/payload-format.ts'
+import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
 import {
   type KeyFollower,
   type PlacedRecord,
   withFurtherTombstones,
-} from '../shared/payloads/key-follower.ts'
-import { findLines } from '../shared/payloads/line-bytes.ts'
-import { createPayloadEncoder } from '../shared/payloads/payload-encoder.ts'
-import { isUtf8 } from '../shared/payloads/payload-format.ts'
-import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
+} from '../../engines/write/keys/key-follower.ts'
+import { createPayloadEncoder } from '../../engines/write/payload-encoder.ts'
+import type { TopicFitter } from '../../engines/write/topic-fitter.ts'
+import { receiveBytes } from '../../host/contract-bytes.ts'
 
 /** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */
 export const BATCH_BYTES = 512 * KIB

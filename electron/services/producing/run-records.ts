@@ -3,8 +3,8 @@ import type { ProducerRecord } from '#broker'
 import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/services/producing'
 import { createRunKeyInput, generateRunKey } from '#logic/producing/run-keys'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#logic/producing/template'
-import type { PayloadEncoder } from '../shared/payloads/payload-encoder.ts'
-import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import type { PayloadEncoder } from '../../engines/write/payload-encoder.ts'
+import type { TopicFitter } from '../../engines/write/topic-fitter.ts'
 
 export type RecordFactory = (index: number, nowMs: number) => ProducerRecord
 

@@ -4,9 +4,9 @@ import { compactJson } from '#broker/data/serde/json-text/exact-json'
 import { AppError } from '#contract/errors'
 import type { PayloadInput, ProduceInput } from '#contract/services/producing'
 import { formatShellCommand } from '#logic/shell/shell-command'
-import { buildCurlSecurityOptions } from '../shared/changes/curl-options.ts'
-import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import type { PayloadEncoder } from '../shared/payloads/payload-encoder.ts'
+import { buildCurlSecurityOptions } from '../../engines/change/curl-options.ts'
+import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { PayloadEncoder } from '../../engines/write/payload-encoder.ts'
 
 /** Where `loupe rest-proxy` listens by default. */
 const DEFAULT_URL = 'http://127.0.0.1:8082'

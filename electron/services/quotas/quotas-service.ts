@@ -1,7 +1,7 @@
 /** The `quotas` service: lists client quotas. */
 import type { AppServices } from '#contract'
-import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { listQuotas } from '../shared/cluster/read-quotas.ts'
+import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { listQuotas } from '../../engines/cluster/view/read-quotas.ts'
 
 export function createQuotasService(access: ClusterAccess): AppServices['quotas'] {
   return {

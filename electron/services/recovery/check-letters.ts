@@ -15,10 +15,15 @@ import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { DeadLetterHeaders, FollowedLetter, SendBackPlan } from '#contract/services/recovery'
 import { TopicName } from '#contract/values'
-import { KeyIdentities } from '../shared/payloads/key-identity.ts'
-import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { digestValue, SEARCH_LIMITS, type SearchLimits, StoredKeys } from '../shared/payloads/stored-keys.ts'
-import { inParallel } from '../shared/runtime/in-parallel.ts'
+import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
+import { KeyIdentities } from '../../engines/write/keys/key-identity.ts'
+import {
+  digestValue,
+  SEARCH_LIMITS,
+  type SearchLimits,
+  StoredKeys,
+} from '../../engines/write/keys/stored-keys.ts'
+import { inParallel } from '../../runtime/in-parallel.ts'
 import { hasPlaceholder, readChange } from './change-event.ts'
 import { restoreOriginal } from './dead-letter-headers.ts'
 import { type JudgedLetter, type Judgement, judgeLetter } from './judge-letter.ts'

@@ -6,7 +6,7 @@ import { type Caveat, incomplete, type WithCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { PREVIEW_CHARACTERS, type RecordPreview } from '#contract/services/messages'
 import { isMarked, WAITING_PAGE_RECORDS } from '#contract/services/recovery'
-import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
+import { readTopicFormats } from '../../store/topic-formats.ts'
 import { markRecords, type Outline, outlineRecord } from './mark-records.ts'
 import {
   type InputOf,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { incomplete } from '#contract/caveat'
-import { type KeyHistory } from '../shared/payloads/stored-keys.ts'
+import { type KeyHistory } from '../../engines/write/keys/stored-keys.ts'
 import { judgeLetter } from './judge-letter.ts'
 
 const toHistory = (value: KeyHistory['value'], gap: string | null) => ({

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { listSeeds } from '#broker/testing/case-counts'
 import { Dice } from '#broker/testing/simulation/world/dice'
 import { isMarked } from '#contract/services/recovery'
-import type { HeaderRow } from '../shared/records/header-rows.ts'
+import type { HeaderRow } from '../../engines/read/header-rows.ts'
 import { markRecords, outlineRecord } from './mark-records.ts'
 
 /** A topic with two event types, an optional field, and a map whose names are ids. */

@@ -4,7 +4,7 @@
  */
 import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/data/paths/json-outline'
 import type { PayloadPreview } from '#contract/services/messages'
-import type { HeaderRow } from '../shared/records/header-rows.ts'
+import type { HeaderRow } from '../../engines/read/header-rows.ts'
 
 /** A trait is usual if at least this share of the model has it. */
 const USUAL_SHARE = 0.75

@@ -4,10 +4,10 @@ import { int64FromJson } from '#broker/base/int64'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import type { ScanInput } from '#contract/services/messages'
+import type { ClusterAccess, ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { HeaderRow, HeaderRowEvent, RowContent, RowPayload } from '../../engines/read/header-rows.ts'
 import type { Database } from '../../store/database.ts'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
-import type { ClusterAccess, ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import type { HeaderRow, HeaderRowEvent, RowContent, RowPayload } from '../shared/records/header-rows.ts'
 import type { RecoveryWrites } from './recovery-writes.ts'
 
 export type InputOf<Method extends keyof AppServices['recovery']> = Parameters<

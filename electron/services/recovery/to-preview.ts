@@ -1,6 +1,6 @@
 /** Shortens a record for a list. */
 import type { PayloadPreview, RecordPreview } from '#contract/services/messages'
-import type { HeaderRow } from '../shared/records/header-rows.ts'
+import type { HeaderRow } from '../../engines/read/header-rows.ts'
 
 export function toPreview(headerRow: HeaderRow, maxCharacters: number): RecordPreview {
   const { headers: _headers, ...row } = headerRow

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { KeyIdentities } from '../shared/payloads/key-identity.ts'
+import { KeyIdentities } from '../../engines/write/keys/key-identity.ts'
 import { WaitingLetters } from './waiting-letters.ts'
 
 it('looks at each finished letter once, and selects only the letters that new keys concern', async () => {

@@ -1,6 +1,6 @@
 /** Finds the letters that some keys can concern, so that a check costs as much as the new records, and not as all letters. */
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import type { KeyIdentities } from '../shared/payloads/key-identity.ts'
+import type { KeyIdentities } from '../../engines/write/keys/key-identity.ts'
 
 /** So many keys are decoded before other work gets its turn. */
 const SLICE_KEYS = 1_000

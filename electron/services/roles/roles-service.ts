@@ -1,7 +1,7 @@
 /** The `roles` service. */
 import type { AppServices } from '#contract'
-import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { readRoles } from '../shared/rights/role-topic.ts'
+import { readRoles } from '../../engines/change/role-topic.ts'
+import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
 
 export function createRolesService(access: ClusterAccess): AppServices['roles'] {
   return {

@@ -8,7 +8,7 @@ import { type JsonValue, parseExactJson, stringifyExactly } from '#broker/data/s
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import type { SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
 import type { DraftImpact, FieldChange } from '#contract/services/schemas'
-import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
 import { type ChangedField, changesValue } from './fields/changes-value.ts'
 import { compareFields, listComparableFields, listFields, pairFields } from './fields/compare-fields.ts'
 import type { ListedField } from './fields/field-list.ts'

@@ -7,11 +7,15 @@ import type { Random } from '#broker/base/random'
 import type { WithCaveats } from '#contract/caveat'
 import type { LaggingGroup } from '#contract/services/schemas'
 import { GroupId } from '#contract/values'
-import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
-import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
-import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
-import { inParallel } from '../shared/runtime/in-parallel.ts'
+import {
+  computeLag,
+  type GroupWithOffsets,
+  readGroupsWithOffsets,
+} from '../../engines/cluster/offsets/group-offsets.ts'
+import { readEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
+import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
+import { listUnreadGroups } from '../../engines/cluster/view/result-caveats.ts'
+import { inParallel } from '../../runtime/in-parallel.ts'
 import { payloadsOf } from './newest-payloads.ts'
 import type { SubjectTopics } from './subject-topics.ts'
 import { estimateVersions, planSamples, type Sample, type UnreadRange } from './unread-versions.ts'

@@ -6,8 +6,8 @@ import type { Random } from '#broker/base/random'
 import { MIB } from '#broker/base/units'
 import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
 import { AppError } from '#contract/errors'
-import { findSchemaPayload, type PayloadPart } from '../shared/payloads/schema-payload.ts'
-import { isRefusal } from '../shared/rights/refusals.ts'
+import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
+import { findSchemaPayload, type PayloadPart } from '../../engines/decode/schema-payload.ts'
 
 /** The `maxWaitMs` of each fetch request. */
 const FETCH_WAIT_MS = 100

@@ -5,7 +5,7 @@ import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde/sc
 import { type ParsedSchema, schemaFormats } from '#broker/ecosystem/registry/index'
 import { AppError } from '#contract/errors'
 import type { SchemaReference, SchemaText } from '#contract/services/schemas'
-import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
 
 /** A schema with the texts of all schemas that it references. */
 export interface ResolvedSchema {

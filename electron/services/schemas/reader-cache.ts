@@ -1,9 +1,9 @@
 import { systemRuntime } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { AppError } from '#contract/errors'
-import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import { openRegistry } from '../shared/payloads/open-registry.ts'
-import { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import { openRegistry } from '../../engines/decode/open-registry.ts'
+import { RegistryReader } from '../../engines/decode/registry-reader.ts'
 
 /** Maximum number of registries with cached schemas. The least recently used registry is removed first. */
 const MAX_REGISTRIES = 16

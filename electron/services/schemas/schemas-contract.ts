@@ -7,7 +7,7 @@ import { z } from 'zod'
 import type { AppServices } from '#contract'
 import { query, stream } from '#contract/define'
 import { schemas } from '#contract/services/schemas'
-import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
 
 type Schemas = AppServices['schemas']
 type Method = keyof Schemas

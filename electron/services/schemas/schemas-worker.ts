@@ -1,7 +1,7 @@
 /** The `schema-reader` thread. */
 import { runWorker } from '#broker/system/threads/run-worker'
-import { ClientCache } from '../shared/cluster/client-cache.ts'
-import { servePort } from '../shared/runtime/serve-port.ts'
+import { ClientCache } from '../../engines/cluster/view/client-cache.ts'
+import { servePort } from '../../runtime/serve-port.ts'
 import { createSchemaReader } from './schema-reader.ts'
 import { schemasContract } from './schemas-contract.ts'
 

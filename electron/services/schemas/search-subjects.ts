@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { matchesFilter } from '#broker/data/text/list-filter'
 import { nullIfNotFound } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
-import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
 import { listFields } from './fields/compare-fields.ts'
 import { parseSchema } from './parse-schema.ts'
 

@@ -6,8 +6,8 @@ import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/sub
 import { nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import type { SubjectDetails, SubjectSummary } from '#contract/services/schemas'
-import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
-import { inParallel } from '../shared/runtime/in-parallel.ts'
+import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
+import { inParallel } from '../../runtime/in-parallel.ts'
 import { parseSchema, toVersionKey } from './parse-schema.ts'
 
 /** The rows of one screen are refreshed often, so they are read singly instead of with the whole registry. */

@@ -4,8 +4,8 @@ import { Masker } from '#broker/data/masking/masker'
 import { VALUE_CHECKS } from '#broker/data/masking/value-checks'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
+import { watchValue } from '../../runtime/watch.ts'
 import type { SettingsStore } from '../../store/settings-store.ts'
-import { watchValue } from '../shared/runtime/watch.ts'
 
 export function createSettingsService(store: SettingsStore): AppServices['settings'] {
   return {

@@ -10,8 +10,8 @@ import { rename } from '#broker/system/files/held-files'
 import { replaceFile } from '#broker/system/files/replace-file'
 import { AppError } from '#contract/errors'
 import { decodeTextFile } from '#logic/files/text-file'
-import { inParallel } from '../shared/runtime/in-parallel.ts'
-import { DATA_FILE_PATTERN } from './resolve-tables.ts'
+import { DATA_FILE_PATTERN } from '../../engines/sql/resolve-tables.ts'
+import { inParallel } from '../../runtime/in-parallel.ts'
 
 const MAX_QUERY_BYTES = 400_000
 const PARALLEL_READS = 8

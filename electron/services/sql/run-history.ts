@@ -6,9 +6,9 @@ import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { SqlRun } from '#contract/services/sql'
+import type { StoredResult } from '../../engines/sql/engine-contract.ts'
 import { JsonStore } from '../../store/json-store.ts'
 import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'
-import type { StoredResult } from './engine-contract.ts'
 
 const MAX_RUNS = 200
 const MAX_PINNED_RESULTS = 50

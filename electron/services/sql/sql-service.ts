@@ -28,22 +28,9 @@ import {
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { withPartitioner } from '#contract/types/write-plan'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
-import type { WorkspaceStore } from '../../store/workspace-store.ts'
-import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { Outage } from '../shared/cluster/outage.ts'
-import {
-  describeLostEncoding,
-  findProduceTarget,
-  type ProduceTarget,
-  withoutHabits,
-} from '../shared/payloads/produce-target.ts'
-import { createSchemaCache, type SchemaCache } from '../shared/payloads/schema-decoders.ts'
-import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
-import { readConfigs } from '../shared/payloads/topic-sample.ts'
-import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
-import { isForeignFileName } from '../shared/runtime/export-file.ts'
-import type { JobRunner } from '../shared/runtime/job-runner.ts'
-import { ServiceThread, untilAnswered } from '../shared/runtime/service-thread.ts'
+import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { Outage } from '../../engines/cluster/view/outage.ts'
+import { createSchemaCache, type SchemaCache } from '../../engines/decode/schema-decoders.ts'
 import {
   type EngineSettings,
   engineContract,
@@ -52,15 +39,28 @@ import {
   type RowSource,
   type SqlLimits,
   type TopicSource,
-} from './engine-contract.ts'
-import { KAFKA_TABLES } from './kafka-tables.ts'
-import { bindParameters } from './parse-statement.ts'
+} from '../../engines/sql/engine-contract.ts'
+import { KAFKA_TABLES } from '../../engines/sql/kafka-tables.ts'
+import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from '../../engines/sql/resolve-tables.ts'
+import { withSqlErrors } from '../../engines/sql/sql-errors.ts'
+import { bindParameters } from '../../engines/sql/statements/parse-statement.ts'
+import { describeNeeds, type TableContext } from '../../engines/sql/table-context.ts'
+import { SIZE_COLUMN_PATTERN } from '../../engines/sql/topics/topic-content.ts'
+import {
+  describeLostEncoding,
+  findProduceTarget,
+  type ProduceTarget,
+  withoutHabits,
+} from '../../engines/write/produce-target.ts'
+import { readConfigs } from '../../engines/write/topic-sample.ts'
+import { APP_WORKERS } from '../../runtime/app-workers.ts'
+import { isForeignFileName } from '../../runtime/export-file.ts'
+import type { JobRunner } from '../../runtime/job-runner.ts'
+import { ServiceThread, untilAnswered } from '../../runtime/service-thread.ts'
+import { readTopicFormats } from '../../store/topic-formats.ts'
+import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import { discardFileChunks, listFiles, readQueries, writeFileChunk, writeQuery } from './query-files.ts'
-import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'
-import { withSqlErrors } from './sql-errors.ts'
-import { describeNeeds, type TableContext } from './table-context.ts'
-import { SIZE_COLUMN_PATTERN } from './topic-content.ts'
 
 const DEFAULT_LIMITS: SqlLimits = {
   memoryBytes: GIB,

@@ -1,8 +1,8 @@
 /** The `sql-engine` thread. */
 import { runWorker } from '#broker/system/threads/run-worker'
-import { servePort } from '../shared/runtime/serve-port.ts'
-import { engineContract } from './engine-contract.ts'
-import { SqlEngine } from './sql-engine.ts'
+import { engineContract } from '../../engines/sql/engine-contract.ts'
+import { SqlEngine } from '../../engines/sql/sql-engine.ts'
+import { servePort } from '../../runtime/serve-port.ts'
 
 await runWorker(async (_data: null, port) => {
   const engine = new SqlEngine()

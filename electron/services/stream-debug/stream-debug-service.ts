@@ -6,9 +6,13 @@ import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { ksql } from '#contract/services/ksql'
 import { DryRunEvent, Field, streamDebug } from '#contract/services/stream-debug'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
-import { createKsqlRequests, type Input, type KsqlEndpoints } from '../shared/ksql-requests.ts'
-import { ColumnMasker } from '../shared/payloads/column-masker.ts'
+import {
+  createKsqlRequests,
+  type Input,
+  type KsqlEndpoints,
+} from '../../engines/cluster/streaming/ksql-requests.ts'
+import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
+import { ColumnMasker } from '../../engines/mask/column-masker.ts'
 import { writeStateFile } from './write-state-file.ts'
 
 /** Names the query of a call. */

@@ -4,12 +4,12 @@ import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { sentOnce } from '../shared/changes/carry-out.ts'
-import { findReplacement, readIdentities, toTopicKey } from '../shared/changes/identity.ts'
-import { runCheckedRequest } from '../shared/changes/logged-change.ts'
-import { combineErrors, requireApplied } from '../shared/changes/outcome.ts'
-import { type ClusterAccess, formatItemError } from '../shared/cluster/cluster-access.ts'
-import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { sentOnce } from '../../engines/change/carry-out.ts'
+import { findReplacement, readIdentities, toTopicKey } from '../../engines/change/identity.ts'
+import { runCheckedRequest } from '../../engines/change/logged-change.ts'
+import { combineErrors, requireApplied } from '../../engines/change/outcome.ts'
+import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
+import { type ClusterAccess, formatItemError } from '../../engines/cluster/view/cluster-access.ts'
 
 /** @throws AppError unless the result of each partition is known. */
 export async function deleteRecords(

@@ -4,11 +4,11 @@ import type { Clock } from '#broker/base/clock'
 import { type Caveat, explainCaveats } from '#contract/caveat'
 import { numberOf, withDoubt } from '#contract/figure'
 import type { TopicLag } from '#contract/services/topics'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
-import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
-import { readOffsetsOfGroups } from '../shared/offsets/group-offsets.ts'
-import { readLags } from '../shared/offsets/read-lags.ts'
+import { readOffsetsOfGroups } from '../../engines/cluster/offsets/group-offsets.ts'
+import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
+import { listUnreadGroups } from '../../engines/cluster/view/result-caveats.ts'
 
 /** Maximum number of groups to read. */
 const MAX_GROUPS = 20_000

@@ -11,8 +11,8 @@ import { HOUR_MS } from '#broker/base/units'
 import type { TopicPartition } from '#broker/client/client-types'
 import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { RATE_POINTS, type TopicRates } from '#contract/services/topics'
-import { withFollowers } from '../shared/cluster/followers.ts'
-import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
 
 /** Maximum number of partitions to read for each topic. The other partitions are assumed to have the same rate. */
 const MAX_SAMPLED_PARTITIONS = 4

@@ -10,9 +10,9 @@ import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, MAX_TIMESTAMP } from '#broker/pro
 import { exactFigure, unknownFigure, withDoubt } from '#contract/figure'
 import type { TopicStats } from '#contract/services/topics'
 import type { ConnectionId } from '#contract/values'
-import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import { withFollowers } from '../shared/cluster/followers.ts'
-import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
+import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
 
 const REQUESTED_CONFIGS = ['cleanup.policy', 'retention.ms', 'min.insync.replicas'] as const
 

@@ -2,9 +2,9 @@ import type { KafkaClient } from '#broker'
 import { EARLIEST_LOCAL_TIMESTAMP, LATEST_TIERED_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { type Caveat } from '#contract/caveat'
 import type { PartitionTiers } from '#contract/services/topics'
-import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import { describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
-import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
+import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
+import { describeUnreadPartitions } from '../../engines/cluster/view/result-caveats.ts'
 
 /** Returns the tiers of the partitions of one topic, by partition. */
 export async function readPartitionTiers(

@@ -9,11 +9,15 @@ import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-t
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/services/topics'
-import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { toConfigEntries } from '../shared/cluster/config-entries.ts'
-import { withFollowers } from '../shared/cluster/followers.ts'
-import { describeHiddenSizes, describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
-import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
+import {
+  type ClusterAccess,
+  formatItemError,
+  withAppErrors,
+} from '../../engines/cluster/view/cluster-access.ts'
+import { toConfigEntries } from '../../engines/cluster/view/config-entries.ts'
+import { withFollowers } from '../../engines/cluster/view/followers.ts'
+import { describeHiddenSizes, describeUnreadPartitions } from '../../engines/cluster/view/result-caveats.ts'
 import { deleteRecords } from './delete-records.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'

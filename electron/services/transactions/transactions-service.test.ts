@@ -4,8 +4,8 @@ import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type KafkaClient, KafkaError, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
-import { ClusterView } from '../shared/cluster/cluster-view.ts'
+import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
+import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 import { createTransactionsService } from './transactions-service.ts'
 
 const { clock } = systemRuntime

@@ -9,13 +9,16 @@ import type { AppServices } from '#contract'
 import { incomplete, toFailureCaveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { MAX_PRODUCER_PARTITIONS, type Producer } from '#contract/services/transactions'
-import { sentOnce } from '../shared/changes/carry-out.ts'
-import { readIdentities } from '../shared/changes/identity.ts'
-import { runCheckedRequest } from '../shared/changes/logged-change.ts'
-import { APPLIED, requireApplied } from '../shared/changes/outcome.ts'
-import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { addOfflineCoordinators, TRANSACTIONS_TOPIC } from '../shared/cluster/missing-coordinators.ts'
-import { isRefusal } from '../shared/rights/refusals.ts'
+import { sentOnce } from '../../engines/change/carry-out.ts'
+import { readIdentities } from '../../engines/change/identity.ts'
+import { runCheckedRequest } from '../../engines/change/logged-change.ts'
+import { APPLIED, requireApplied } from '../../engines/change/outcome.ts'
+import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
+import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import {
+  addOfflineCoordinators,
+  TRANSACTIONS_TOPIC,
+} from '../../engines/cluster/view/missing-coordinators.ts'
 
 /**
  * How long a transaction can stay open after its timeout before it counts as overdue. The grace period is needed

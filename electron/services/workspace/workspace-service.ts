@@ -2,8 +2,8 @@
 
 import { once } from 'node:events'
 import type { AppServices } from '#contract'
+import { watchValue } from '../../runtime/watch.ts'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
-import { watchValue } from '../shared/runtime/watch.ts'
 
 export function createWorkspaceService(store: WorkspaceStore): AppServices['workspace'] {
   return {

@@ -4,8 +4,8 @@ import { z } from 'zod'
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { waitUntil } from '#broker/base/wait-until'
-import { toKafkaAcl } from '../../services/shared/rights/acl-values.ts'
-import { inParallel } from '../../services/shared/runtime/in-parallel.ts'
+import { toKafkaAcl } from '../../engines/cluster/rights/acl-values.ts'
+import { inParallel } from '../../runtime/in-parallel.ts'
 import { callRegistry } from '../generated-subjects.ts'
 
 export interface ClusterSize {

@@ -1,11 +1,11 @@
 /** Reads the past of a group as its page does, and keeps what would be stored. */
 import { systemRuntime } from '#broker'
 import { ConnectionId } from '#contract/values'
+import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 import type { HistoryStore, StoredMemberSpan } from '../../services/history/history-store.ts'
 import { PastReader } from '../../services/history/past/past-reader.ts'
 import type { OffsetsSnapshot } from '../../services/history/read-snapshot.ts'
 import { CommitTracker } from '../../services/history/verdict/commit-tracker.ts'
-import type { ClusterView } from '../../services/shared/cluster/cluster-view.ts'
 
 export async function recoverGroup(client: ClusterView, now: OffsetsSnapshot) {
   const lags: { readonly timeMs: number; readonly lagRecords: number | null }[] = []

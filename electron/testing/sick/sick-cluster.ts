@@ -8,8 +8,8 @@ import { BROKER_PORT, chooseScenario } from '#broker/testing/simulation/scenario
 import { SimulatedCluster } from '#broker/testing/simulation/simulated-cluster'
 import type { SimulatedProcess } from '#broker/testing/simulation/world/simulated-process'
 import type { World } from '#broker/testing/simulation/world/world'
-import { ClusterView } from '../../services/shared/cluster/cluster-view.ts'
-import { Link } from '../../services/shared/cluster/link.ts'
+import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { Link } from '../../engines/cluster/view/link.ts'
 import { SickTopic, TOPIC } from './sick-topic.ts'
 
 const ONE_WAY_MS = 40

@@ -1,8 +1,8 @@
 /** Builds the snapshots that Loupe would have taken of a group, had it been watching. */
 import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
-import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
-import { listEvents } from '../../shared/offsets/log-stretch.ts'
+import { listEvents } from '../../../engines/cluster/offsets/log-stretch.ts'
+import type { ClusterView } from '../../../engines/cluster/view/cluster-view.ts'
 import type { GroupReading } from '../group-reading.ts'
 import type { OffsetsSnapshot } from '../read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'

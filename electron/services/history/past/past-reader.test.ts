@@ -6,9 +6,9 @@ import { OFFSETS_TOPIC } from '#broker/server/group/offsets-topic'
 import { listSeeds } from '#broker/testing/case-counts'
 import { Dice } from '#broker/testing/simulation/world/dice'
 import { scaleTimeout } from '#broker/testing/time-limits'
+import type { ClusterView } from '../../../engines/cluster/view/cluster-view.ts'
 import { createNight, NIGHT, type NightOptions, RECORD_MS } from '../../../testing/past/night.ts'
 import { recoverGroup } from '../../../testing/past/recover-group.ts'
-import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
 
 vi.setConfig({ testTimeout: scaleTimeout(30_000) })
 

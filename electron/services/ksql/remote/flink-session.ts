@@ -5,7 +5,7 @@ import { delay } from '#broker/base/clock'
 import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
 import { AppError } from '#contract/errors'
 import type { SqlColumn, SqlRow } from '#contract/services/sql'
-import type { EngineClient } from '../../shared/engines/engine-client.ts'
+import type { EngineClient } from '../../../engines/cluster/streaming/engine-client.ts'
 import { toCell } from './json-cell.ts'
 
 /** The oldest version that has `rowFormat`. Flink has it since 1.17. */

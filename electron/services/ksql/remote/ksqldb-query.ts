@@ -15,7 +15,7 @@ import {
 import { AppError } from '#contract/errors'
 import type { KsqlEvent } from '#contract/services/ksql'
 import type { SqlColumn, SqlRow } from '#contract/services/sql'
-import type { EngineClient } from '../../shared/engines/engine-client.ts'
+import type { EngineClient } from '../../../engines/cluster/streaming/engine-client.ts'
 import { toCell } from './json-cell.ts'
 import { SourceDescription } from './ksqldb-entities.ts'
 

@@ -9,7 +9,7 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent, KsqlStep, RemoteEngine } from '#contract/services/ksql'
 import type { ConnectionId } from '#contract/values'
-import { EngineClient } from '../../shared/engines/engine-client.ts'
+import { EngineClient } from '../../../engines/cluster/streaming/engine-client.ts'
 import type { KsqlAccess } from '../ksql-servers.ts'
 
 export type RemoteScript = Parameters<AppServices['ksql']['check']>[0] & { readonly allowsChanges: boolean }
