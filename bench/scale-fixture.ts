@@ -7,7 +7,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { KafkaClient, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
-import { KCAT_PRODUCE_ARGS, runProcess } from './kcat-load.ts'
+import { KCAT_PRODUCE_ARGS, runProcess } from './broker/kcat-load.ts'
 
 export const TOPIC_COUNT = 10_000
 export const GROUP_COUNT = 10_000

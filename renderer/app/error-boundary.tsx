@@ -1,6 +1,6 @@
 import { Component, type ReactNode } from 'react'
 import { LoadFailure } from '../domain/requests/describe-error.tsx'
-import { Page } from '../ui/page.tsx'
+import { Page } from '../ui/layout/page.tsx'
 
 /** Shows an error in place of a page that failed to render. The rest of the window keeps working. */
 export function ErrorBoundaryPage({

@@ -2,7 +2,7 @@ import { useConnectionId } from '../domain/connection/connection-context.tsx'
 import { PageLink, useHref } from '../navigation/navigation.tsx'
 import { routes } from '../navigation/routes.ts'
 import { EmptyState } from '../ui/empty-state.tsx'
-import { Page } from '../ui/page.tsx'
+import { Page } from '../ui/layout/page.tsx'
 
 export function NotFoundPage() {
   const connectionId = useConnectionId()

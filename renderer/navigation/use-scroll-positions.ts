@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { asNumber } from '../lib/local-store.ts'
-import type { ScrollMemory } from '../ui/scroll-memory.ts'
+import type { ScrollMemory } from '../ui/layout/scroll-memory.ts'
 import { useCurrentPage } from './navigation.tsx'
 import { readPageState, writePageState } from './page-state.ts'
 

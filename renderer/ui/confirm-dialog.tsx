@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import type { FormName } from './actions/form-names.ts'
 import { Dialog, DialogFooter, DialogProblem } from './dialog.tsx'
+import { TextField } from './fields/text-field.tsx'
 import { WholeText } from './name/whole-text.tsx'
-import { TextField } from './text-field.tsx'
 
 export interface ConfirmDialogProps {
   readonly name: FormName

@@ -13,7 +13,7 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.*;
 
 /**
- * The queries of `bench/streams/queries.ts` for Kafka Streams. It answers the same lines as `bench/streams/sql-worker.ts`.
+ * The queries of `bench/ecosystem/streams/queries.ts` for Kafka Streams. It answers the same lines as `bench/ecosystem/streams/sql-worker.ts`.
  * Usage: BenchStreams BOOTSTRAP STATE_FOLDER
  */
 public class BenchStreams {

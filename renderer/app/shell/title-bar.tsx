@@ -9,7 +9,7 @@ import { ConnectionSwitcher } from '../../features/connections/index.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { IconButton } from '../../ui/button.tsx'
 import { KeyHint } from '../../ui/key-hint.tsx'
-import { useInspector } from '../../ui/slots.tsx'
+import { useInspector } from '../../ui/layout/slots.tsx'
 import { HelpMenu } from './help-menu.tsx'
 import { MaskingButton } from './masking-button.tsx'
 

@@ -14,9 +14,9 @@ import { useConnect, useKeepHistory } from '../../domain/connection/use-connecti
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { Button } from '../../ui/button.tsx'
+import { Switch } from '../../ui/fields/text-field.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { PopoverButton } from '../../ui/popover-button.tsx'
-import { Switch } from '../../ui/text-field.tsx'
 
 /** From this size on, the status bar counts the records of the last minute, so that any page that waits for them shows progress. */
 const MIN_SHOWN_RECORD_BYTES = 4 * 1_024 * 1_024

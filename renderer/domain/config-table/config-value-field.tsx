@@ -1,5 +1,5 @@
 import { conversionHint, readConfigValue } from '#logic/changes/config-units'
-import { TextField, type TextFieldProps } from '../../ui/text-field.tsx'
+import { TextField, type TextFieldProps } from '../../ui/fields/text-field.tsx'
 
 export interface ConfigValueFieldProps extends TextFieldProps {
   readonly config: { readonly name: string; readonly type?: string }

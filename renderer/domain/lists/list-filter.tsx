@@ -5,7 +5,7 @@ import { Button } from '../../ui/button.tsx'
 import { type FilterPreset, tokenizeFilter } from './filter-text.ts'
 
 import './list-filter.css'
-import { FilterBox } from '../../ui/filter-box.tsx'
+import { FilterBox } from '../../ui/fields/filter-box.tsx'
 
 export interface ListFilterProps {
   /** The accessible name, for example `Filter topics`. */

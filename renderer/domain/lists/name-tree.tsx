@@ -7,8 +7,8 @@ import { Name } from '../../ui/name/name.tsx'
 import { useTopicStats } from '../topics/use-topic-stats.ts'
 import { FigureValue } from '../values/figure-value.tsx'
 import './name-tree.css'
+import { useScrollMemory } from '../../ui/layout/scroll-memory.ts'
 import { ContextMenu, type MenuAction } from '../../ui/menu.tsx'
-import { useScrollMemory } from '../../ui/scroll-memory.ts'
 
 const ROW_HEIGHT = 22
 const INDENT = 12

@@ -25,7 +25,7 @@ import { PredicateInput } from './predicate-input.tsx'
 import { type SearchTexts, SuggestionList } from './suggestion-list.tsx'
 import { type SearchScope, showValue } from './suggestions.ts'
 import { type FilterInput, useFilterInput } from './use-filter-input.ts'
-import '../../ui/filter-field.css'
+import '../../ui/fields/filter-field.css'
 import './filter.css'
 
 export interface FilterFieldProps {

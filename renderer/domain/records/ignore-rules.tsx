@@ -1,6 +1,6 @@
 /** Lets the user write without the write rules of a schema, such as an ENCRYPT rule, one name at a time. */
 import { listChoices } from '#contract/errors'
-import { Checkbox } from '../../ui/text-field.tsx'
+import { Checkbox } from '../../ui/fields/text-field.tsx'
 
 export interface IgnoreRulesProps {
   readonly names: readonly string[]

@@ -2,8 +2,8 @@ import { ChevronDown, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatPartitions, parsePartitions } from '#logic/records/partition-text'
 import { IconButton } from '../../ui/button.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { TextField } from '../../ui/text-field.tsx'
 
 export interface PartitionPickerProps {
   readonly partitionCount: number

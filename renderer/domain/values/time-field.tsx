@@ -1,7 +1,7 @@
 import { type Int64, MAX_DATE_MS } from '#contract/values'
 import { formatDateTime, zoneLabel } from '../../lib/format-time.ts'
-import { SuggestField } from '../../ui/suggest-field.tsx'
-import { TextField, type TextFieldProps } from '../../ui/text-field.tsx'
+import { SuggestField } from '../../ui/fields/suggest-field.tsx'
+import { TextField, type TextFieldProps } from '../../ui/fields/text-field.tsx'
 import { useSettings } from '../app-state/settings-context.tsx'
 
 export interface TimeFieldProps extends Omit<TextFieldProps, 'width'> {

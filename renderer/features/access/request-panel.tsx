@@ -5,7 +5,7 @@ import { formatAccessRequest, type RequestFormat } from '#logic/access/access-te
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { Button } from '../../ui/button.tsx'
-import { Segmented } from '../../ui/segmented.tsx'
+import { Segmented } from '../../ui/fields/segmented.tsx'
 
 const FORMATS = [
   { value: 'kafka-acls', label: 'kafka-acls' },

@@ -5,7 +5,7 @@ import type { AccessReport, AccessRow, Right } from '#contract/services/access'
 import { describeAbilities, formatPattern } from '#logic/access/access-text'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { Button } from '../../ui/button.tsx'
-import { Fold } from '../../ui/fold.tsx'
+import { Fold } from '../../ui/layout/fold.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** Further rows appear on request. */

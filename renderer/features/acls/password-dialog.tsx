@@ -3,8 +3,8 @@ import { ScramMechanism, type ScramUser } from '#contract/services/users'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 
 export interface PasswordDialogProps {
   /** The user whose password changes, or null to add a user. */

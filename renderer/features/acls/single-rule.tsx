@@ -4,9 +4,9 @@ import {
   CLUSTER_RESOURCE_NAME,
   OPERATIONS_BY_RESOURCE_TYPE,
 } from '#contract/services/acls'
-import { Segmented } from '../../ui/segmented.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { Segmented } from '../../ui/fields/segmented.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import { RESOURCE_OPTIONS, toOperationOptions } from './operations.ts'
 import { type AclRule, createRules } from './templates.ts'
 

@@ -8,8 +8,8 @@ import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { Properties } from '../../ui/page.tsx'
-import { Inspector } from '../../ui/slots.tsx'
+import { Properties } from '../../ui/layout/page.tsx'
+import { Inspector } from '../../ui/layout/slots.tsx'
 import { breakOffsetLines, parsePropertyValues } from './property-values.ts'
 
 export interface EntryInspectorProps {

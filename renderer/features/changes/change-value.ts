@@ -1,6 +1,6 @@
 import type { ClusterChange } from '#contract/services/changes'
 import { readConfigValue } from '#logic/changes/config-units'
-import { readNumberEntry } from '../../ui/number-field.tsx'
+import { readNumberEntry } from '../../ui/fields/number-field.tsx'
 
 /** The maximum partition count. It equals the limit that the back-end API enforces. */
 const MAX_PARTITIONS = 10_000

@@ -7,7 +7,7 @@ import { useStagedChanges } from '../../domain/changes/staged-changes-context.ts
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import { CliCommands } from './commands.tsx'
 import { type StagedLine, useApplyStagedChanges, usePreviews, useUnstage } from './queries.ts'
 import { StagedChangeList } from './staged-change-list.tsx'

@@ -4,7 +4,7 @@ import { useAction } from '../../bridge/actions/use-action.ts'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { ConfigValueField } from '../../domain/config-table/config-value-field.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import { editableValue, readPartitionCount, withValue } from './change-value.ts'
 
 export interface ValueEditorProps {

@@ -7,7 +7,7 @@ import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 import { saveFile } from '../../lib/save-file.ts'
 import { Dialog, DialogFooter } from '../../ui/dialog.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 
 const REASONS_KEY = 'clients.reasons'
 const MAX_REASONS = 200

@@ -8,9 +8,9 @@ import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { LinkButton } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
+import { Section } from '../../ui/layout/section.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
-import { Section } from '../../ui/section.tsx'
-import { TextField } from '../../ui/text-field.tsx'
 import { type ClientsService, useClientChange } from './use-client-change.tsx'
 
 const MAX_SUGGESTIONS = 8

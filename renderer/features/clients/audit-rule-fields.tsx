@@ -5,9 +5,9 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
-import { readNumberEntry } from '../../ui/number-field.tsx'
-import { SuggestField } from '../../ui/suggest-field.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { readNumberEntry } from '../../ui/fields/number-field.tsx'
+import { SuggestField } from '../../ui/fields/suggest-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 
 const Text = z.string().catch('')
 const Draft = z.object({

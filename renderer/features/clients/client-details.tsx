@@ -6,9 +6,9 @@ import { FaultText } from '../../domain/clients/active-faults.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
-import { PageScroll } from '../../ui/page.tsx'
+import { PageScroll } from '../../ui/layout/page.tsx'
+import { Section } from '../../ui/layout/section.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
-import { Section } from '../../ui/section.tsx'
 import { ApplicationParts } from './application-parts.tsx'
 
 export function ClientDetails({ application }: { readonly application: Observed<ApplicationDetail> }) {

@@ -9,7 +9,7 @@ import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { formatTimeOfDay } from '../../lib/format-time.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
-import { Section } from '../../ui/section.tsx'
+import { Section } from '../../ui/layout/section.tsx'
 
 interface ClientTimelineProps {
   readonly application: Observed<ApplicationDetail>

@@ -12,7 +12,7 @@ import { routes } from '../../navigation/routes.ts'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { IconButton, LinkButton } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { Section } from '../../ui/section.tsx'
+import { Section } from '../../ui/layout/section.tsx'
 import { AcceptFindingsDialog, findingKeyOf } from './accept-findings-dialog.tsx'
 
 const MUTED_KEY = 'clients.muted'

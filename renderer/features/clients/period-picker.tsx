@@ -1,5 +1,5 @@
 import { formatDuration } from '#broker/data/text/format-duration'
-import { Segmented } from '../../ui/segmented.tsx'
+import { Segmented } from '../../ui/fields/segmented.tsx'
 
 interface PeriodPickerProps {
   readonly periodMs: number

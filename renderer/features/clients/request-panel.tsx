@@ -25,9 +25,9 @@ import type { TimeRange } from '../../ui/charts/time-series.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { FilterBox } from '../../ui/filter-box.tsx'
+import { FilterBox } from '../../ui/fields/filter-box.tsx'
+import { Segmented } from '../../ui/fields/segmented.tsx'
 import { Name } from '../../ui/name/name.tsx'
-import { Segmented } from '../../ui/segmented.tsx'
 import { RecordLinks } from './finding-list.tsx'
 
 interface RequestPanelProps {

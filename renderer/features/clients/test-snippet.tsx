@@ -3,8 +3,8 @@ import type { AuditRule } from '#broker/model/applications/audit'
 import type { FaultAction, NewFaultRule } from '#broker/model/applications/fault'
 import { TEST_SNIPPETS } from '#logic/shell/test-snippets'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { Section } from '../../ui/section.tsx'
-import { Segmented } from '../../ui/segmented.tsx'
+import { Segmented } from '../../ui/fields/segmented.tsx'
+import { Section } from '../../ui/layout/section.tsx'
 
 const LANGUAGES = (['pytest', 'JUnit', 'curl'] as const).map((value) => ({ value, label: value }))
 

@@ -10,7 +10,7 @@ import { useStagedChanges } from '../../domain/changes/staged-changes-context.ts
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
-import { TextArea, TextField } from '../../ui/text-field.tsx'
+import { TextArea, TextField } from '../../ui/fields/text-field.tsx'
 
 /** A field for one line would drop the line breaks of PEM. */
 const PEM_VARIABLE = /_(CRT|PEM|KEY)$/

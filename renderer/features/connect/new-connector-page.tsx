@@ -1,6 +1,6 @@
 import { Badge } from '../../ui/badge.tsx'
 import { LinkButton } from '../../ui/button.tsx'
-import { Page } from '../../ui/page.tsx'
+import { Page } from '../../ui/layout/page.tsx'
 import { Catalogue } from './catalogue/catalogue.tsx'
 import { describeClass } from './catalogue/connector-kinds.ts'
 import { useConnectCluster, usePlugins } from './connect-cluster.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
 
 export function SnapshotDialog({

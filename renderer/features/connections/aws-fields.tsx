@@ -1,5 +1,5 @@
 import { LOGIN_LABELS } from '#contract/services/connections'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import { type FieldGroupProps, SecretField } from './secret-field.tsx'
 
 type AwsSetting =

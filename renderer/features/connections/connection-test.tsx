@@ -8,7 +8,7 @@ import { type StreamView, useStream } from '../../bridge/use-stream.ts'
 import { cx } from '../../lib/cx.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import { CertificateOffer } from './certificate-trust.tsx'
 import type { ConnectionDraft } from './connection-form.ts'
 import {

@@ -2,8 +2,8 @@ import { Plus } from 'lucide-react'
 import { useState } from 'react'
 import type { ConnectionSecurity } from '#contract/services/connections'
 import { Button } from '../../ui/button.tsx'
-import { revealField } from '../../ui/reveal-field.ts'
-import { TextField } from '../../ui/text-field.tsx'
+import { revealField } from '../../ui/fields/reveal-field.ts'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import { SecretField, type SecurityFieldsProps } from './secret-field.tsx'
 
 type FieldName = Extract<keyof ConnectionSecurity, `ksqlDb${string}` | `flink${string}`>

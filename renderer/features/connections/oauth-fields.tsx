@@ -1,9 +1,9 @@
 import { LOGIN_LABELS } from '#contract/services/connections'
 import { CREDENTIAL_LABELS, GOOGLE_LOGIN } from '#logic/connections/token-presets'
-import { Fold } from '../../ui/fold.tsx'
-import { NumberField } from '../../ui/number-field.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
-import { Switch, TextField } from '../../ui/text-field.tsx'
+import { NumberField } from '../../ui/fields/number-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
+import { Switch, TextField } from '../../ui/fields/text-field.tsx'
+import { Fold } from '../../ui/layout/fold.tsx'
 import { type FieldGroupProps, SecretField } from './secret-field.tsx'
 
 type TextSetting =

@@ -4,8 +4,8 @@ import { type PastedSettings, readSettings } from '#logic/client-config/read-set
 import { NOT_NEEDED_REASON } from '#logic/client-config/setting-readers'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
-import { TextArea } from '../../ui/text-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
+import { TextArea } from '../../ui/fields/text-field.tsx'
 import { recognizedSettingNames } from './recognized-setting-names.ts'
 
 /** Maximum number of unneeded settings to list. Each unsupported one is named. */

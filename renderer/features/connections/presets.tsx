@@ -1,6 +1,6 @@
 import type { ConnectionSecurity } from '#contract/services/connections'
 import { GOOGLE_LOGIN, toAzureLogin } from '#logic/connections/token-presets'
-import { revealField } from '../../ui/reveal-field.ts'
+import { revealField } from '../../ui/fields/reveal-field.ts'
 import { NEW_KUBERNETES_SETTINGS } from './connection-form.ts'
 
 interface Preset {

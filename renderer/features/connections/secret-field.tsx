@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import type { ConnectionSecrets, ConnectionSecurity, SecretName } from '#contract/services/connections'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import type { ConnectionDraft, DraftProblems } from './connection-form.ts'
 
 export interface SecurityFieldsProps {

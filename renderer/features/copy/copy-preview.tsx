@@ -11,7 +11,7 @@ import { toPayload, toRow } from '../../domain/records/table/text-row.ts'
 import { RecordChange, SampleStepper } from '../../domain/records/view/record-change.tsx'
 import { formatDateTime } from '../../lib/format-time.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
-import { Segmented } from '../../ui/segmented.tsx'
+import { Segmented } from '../../ui/fields/segmented.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 
 const VIEWS = [

@@ -7,9 +7,9 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import type { CopyDraft } from '../../domain/copy/copy-draft.ts'
 import { topicQueries } from '../../domain/requests/queries.ts'
+import { SelectField } from '../../ui/fields/select-field.tsx'
+import { SuggestField } from '../../ui/fields/suggest-field.tsx'
 import { Name } from '../../ui/name/name.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
-import { SuggestField } from '../../ui/suggest-field.tsx'
 
 /** The field cuts a longer name, which is therefore repeated below it. */
 const MAX_VISIBLE_CHARACTERS = 50

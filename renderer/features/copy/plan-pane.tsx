@@ -10,7 +10,7 @@ import { FigureValue, nounFor } from '../../domain/values/figure-value.tsx'
 import { cx } from '../../lib/cx.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Figure, Figures } from '../../ui/figure.tsx'
-import { StatusBarText } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/layout/slots.tsx'
 import { CopyPreview } from './copy-preview.tsx'
 import { Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
 

@@ -16,9 +16,9 @@ import { saveFile } from '../../lib/save-file.ts'
 import { Button } from '../../ui/button.tsx'
 import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
 import { Figure, Figures } from '../../ui/figure.tsx'
+import { Section } from '../../ui/layout/section.tsx'
+import { StatusBarText } from '../../ui/layout/slots.tsx'
 import { Progress, RatioBar } from '../../ui/progress.tsx'
-import { Section } from '../../ui/section.tsx'
-import { StatusBarText } from '../../ui/slots.tsx'
 import { Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
 
 const MAX_SHOWN_PARTITIONS = 24

@@ -8,8 +8,8 @@ import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
+import { Section } from '../../ui/layout/section.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
-import { Section } from '../../ui/section.tsx'
 
 const MAX_SHOWN_SKIPPED = 100
 

@@ -3,8 +3,8 @@ import { useState } from 'react'
 import { ENCODING_LABELS, ENCODINGS } from '#broker/data/text/text-encoding'
 import { ColumnType, type FileLayout, type FileSource } from '#contract/services/copy'
 import { Button } from '../../ui/button.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import type { SectionProps } from './form-parts.tsx'
 
 /** The types of further columns appear on request, so that a wide table does not push the target out of sight. */

@@ -16,8 +16,8 @@ import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
 import { Figure, Figures } from '../../ui/figure.tsx'
+import { Properties } from '../../ui/layout/page.tsx'
 import { Name } from '../../ui/name/name.tsx'
-import { Properties } from '../../ui/page.tsx'
 import {
   createWalker,
   type FlowGraph,

@@ -6,8 +6,8 @@ import { formatDateTime } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import type { TraceControl } from './use-trace.ts'
 
 /** The values are minutes. */

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { DeadLetterHeaders } from '#contract/services/recovery'
 import { Dialog, DialogFooter } from '../../ui/dialog.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 
 const FIELDS = [
   ['topic', 'Header with the original topic'],

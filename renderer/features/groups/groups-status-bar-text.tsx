@@ -4,7 +4,7 @@ import type { GroupListing } from '#contract/services/groups'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
-import { StatusBarText } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/layout/slots.tsx'
 
 export interface GroupsStatusBarTextProps {
   readonly matchingCount: number

@@ -6,7 +6,7 @@ import { groupQueries } from '../../domain/requests/queries.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Dialog, DialogFooter } from '../../ui/dialog.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 
 export interface NewGroupDialogProps {
   /** The id and topics of the group whose offsets are copied. Null if the new group is not a clone. */

@@ -9,10 +9,10 @@ import { Count, MissingValue, OffsetText } from '../../domain/values/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes, type Target } from '../../navigation/routes.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
+import { Properties } from '../../ui/layout/page.tsx'
+import { Inspector } from '../../ui/layout/slots.tsx'
 import { Name } from '../../ui/name/name.tsx'
-import { Properties } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
-import { Inspector } from '../../ui/slots.tsx'
 import {
   assignMemberNames,
   type GroupOffsetText,

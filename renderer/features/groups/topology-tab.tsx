@@ -2,8 +2,8 @@ import type { GroupMember, GroupTopology } from '#contract/services/groups'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
+import { Section } from '../../ui/layout/section.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
-import { Section } from '../../ui/section.tsx'
 import { assignMemberNames } from './group-text.ts'
 
 /** The subtopologies of a Streams group, and the tasks of its members. */

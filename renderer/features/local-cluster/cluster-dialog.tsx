@@ -10,9 +10,9 @@ import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
-import { NumberField } from '../../ui/number-field.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
-import { Checkbox, TextField } from '../../ui/text-field.tsx'
+import { NumberField } from '../../ui/fields/number-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
+import { Checkbox, TextField } from '../../ui/fields/text-field.tsx'
 
 const VERSIONS = KafkaVersion.options.toReversed()
 

@@ -5,7 +5,7 @@ import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 
 /** Starts the cluster of a Compose file, and creates it if the project has none. */
 export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import type { LocalClusterStatus } from '#contract/services/local-cluster'
 import { asBoolean, readStored, writeStored } from '../../lib/local-store.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { Fold } from '../../ui/fold.tsx'
+import { Fold } from '../../ui/layout/fold.tsx'
 
 /** Says what a cluster has taken from its Compose file, and what it has left out. It opens by itself only once. */
 export function ComposeReport({ status }: { readonly status: LocalClusterStatus }) {

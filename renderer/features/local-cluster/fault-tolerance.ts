@@ -1,7 +1,7 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import type { ClusterMap } from '#contract/types/cluster-map'
 import type { StateTone } from '../../ui/badge.tsx'
-import { findDownBrokerIds } from './failure.ts'
+import { findDownBrokerIds } from './failures/failure.ts'
 
 /** Describes the current state of the replicas, and what would happen if one more broker failed. */
 export interface FaultToleranceSummary {

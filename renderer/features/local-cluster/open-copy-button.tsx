@@ -15,7 +15,7 @@ import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 
 const CHECK_DELAY_MS = 300
 

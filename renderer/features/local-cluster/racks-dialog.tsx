@@ -3,8 +3,8 @@ import { MAX_RACK_DELAY_MS, Racks } from '#contract/services/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
-import { NumberField } from '../../ui/number-field.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { NumberField } from '../../ui/fields/number-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import type { ClusterDialogProps } from './cluster-dialog-props.ts'
 
 /** Assigns racks to the brokers, and sets the delay between the racks. */

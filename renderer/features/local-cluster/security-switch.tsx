@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
-import { Switch } from '../../ui/text-field.tsx'
+import { Switch } from '../../ui/fields/text-field.tsx'
 import { useClusterActions } from './queries.ts'
 
 /** Turns TLS, SASL and ACLs on and off, after a confirmation. */

@@ -4,7 +4,7 @@ import { type ClusterSnapshot, MAX_LOCAL_NAME_CHARACTERS } from '#contract/servi
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/fields/text-field.tsx'
 import type { ClusterDialogProps } from './cluster-dialog-props.ts'
 
 export function SaveSnapshotDialog({ status, onClose }: ClusterDialogProps) {

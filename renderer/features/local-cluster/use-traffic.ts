@@ -4,7 +4,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { nowMs } from '../../lib/now.ts'
-import type { Failure } from './failure.ts'
+import type { Failure } from './failures/failure.ts'
 
 /** Length of the baseline period before the failure. */
 export const BASELINE_DURATION_MS = 6_000

@@ -4,7 +4,7 @@ import { readAvroSubject } from '#logic/records/schema-files'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { schemaQueries } from '../../domain/requests/queries.ts'
-import { SelectField } from '../../ui/select-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
 
 export interface AvroSubjectFieldsProps {
   readonly files: SchemaFiles

@@ -4,7 +4,7 @@
  */
 import { type KeyboardEvent, type PointerEvent, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { useInspector } from '../../ui/slots.tsx'
+import { useInspector } from '../../ui/layout/slots.tsx'
 
 export function useColumnRoom() {
   const { isOpen, hasPageContent } = useInspector()

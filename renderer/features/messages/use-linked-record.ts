@@ -8,7 +8,7 @@ import { useTabFormats } from '../../domain/records/tab-formats.ts'
 import { recordRowKey } from '../../domain/records/table/columns.tsx'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import { setInspectorOpen } from '../../ui/slots.tsx'
+import { setInspectorOpen } from '../../ui/layout/slots.tsx'
 import type { MessageBrowserState } from './use-messages.ts'
 import type { OpenRecord } from './use-open-record.ts'
 

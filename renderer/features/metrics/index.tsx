@@ -2,7 +2,7 @@ import { ChartLine } from 'lucide-react'
 import { lazy, Suspense } from 'react'
 import type { Command, CommandContext, Feature } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
-import { Page } from '../../ui/page.tsx'
+import { Page } from '../../ui/layout/page.tsx'
 
 const MetricsPage = lazy(async () => ({ default: (await import('./metrics-page.tsx')).MetricsPage }))
 

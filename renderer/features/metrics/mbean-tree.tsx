@@ -1,7 +1,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { ChevronRight } from 'lucide-react'
 import { type KeyboardEvent, useMemo, useRef, useState } from 'react'
-import { useScrollMemory } from '../../ui/scroll-memory.ts'
+import { useScrollMemory } from '../../ui/layout/scroll-memory.ts'
 import { buildMBeanTree, getVisibleRows } from './mbean-rows.ts'
 
 const ROW_HEIGHT = 24

@@ -7,8 +7,8 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
-import { Checkbox, TextField } from '../../ui/text-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
+import { Checkbox, TextField } from '../../ui/fields/text-field.tsx'
 import { useMetricsAction } from './queries.ts'
 
 const KIND_OPTIONS = WebhookKind.options.map((value) => ({ value, label: WEBHOOK_LABELS[value] }))

@@ -3,7 +3,7 @@ import type { PartitionId } from '#broker/base/partition-key'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
-import { SelectField } from '../../ui/select-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
 import type { ResetDraft } from './draft.ts'
 
 export interface AddTopicProps {

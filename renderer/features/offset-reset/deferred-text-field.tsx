@@ -1,7 +1,7 @@
 import { type ReactNode, useRef } from 'react'
-import { useBlockActions } from '../../ui/field-problems.ts'
-import { TextField } from '../../ui/text-field.tsx'
-import { type EntryOptions, useEntry } from '../../ui/use-entry.ts'
+import { useBlockActions } from '../../ui/fields/field-problems.ts'
+import { TextField } from '../../ui/fields/text-field.tsx'
+import { type EntryOptions, useEntry } from '../../ui/fields/use-entry.ts'
 import { PLAN_IS_LOADING } from './plan-text.ts'
 
 export interface DeferredTextFieldProps<T> extends EntryOptions<T> {

@@ -1,8 +1,8 @@
 import { useRef } from 'react'
 import { formatInteger } from '#broker/data/text/format-number'
-import { useBlockActions } from '../../ui/field-problems.ts'
-import { readNumberEntry } from '../../ui/number-field.tsx'
-import { useEntry } from '../../ui/use-entry.ts'
+import { useBlockActions } from '../../ui/fields/field-problems.ts'
+import { readNumberEntry } from '../../ui/fields/number-field.tsx'
+import { useEntry } from '../../ui/fields/use-entry.ts'
 import { PLAN_IS_LOADING } from './plan-text.ts'
 
 export interface OffsetInputProps {

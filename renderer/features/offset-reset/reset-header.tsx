@@ -1,6 +1,6 @@
 import { ArrowLeft, Undo2 } from 'lucide-react'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { PageHeader } from '../../ui/page-header.tsx'
+import { PageHeader } from '../../ui/layout/page-header.tsx'
 import type { Reset } from './use-reset.ts'
 
 export interface ResetHeaderProps {

@@ -14,7 +14,7 @@ import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { groupQueries } from '../../domain/requests/queries.ts'
 import { formatDateTime } from '../../lib/format-time.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { SelectField } from '../../ui/select-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
 import type { ResetDraft } from './draft.ts'
 
 export interface SourceFieldProps {

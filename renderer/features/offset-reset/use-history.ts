@@ -12,7 +12,7 @@ import {
   membershipChangeTimes,
 } from '../../domain/groups/member-segments.ts'
 import { historyQueries } from '../../domain/requests/queries.ts'
-import type { TimeWindow } from './time-axis.ts'
+import type { TimeWindow } from './timeline/time-axis.ts'
 
 /** Length of the recent period in which to look for the group's highest read rate. */
 const RATES_SPAN_MS = 24 * 3_600_000

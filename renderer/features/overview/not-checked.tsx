@@ -1,7 +1,7 @@
 import { type Caveat, listMessages } from '#contract/caveat'
 import { useHidden } from '../../domain/access/use-hidden.ts'
 import { AccessLink } from '../../domain/caveats/caveat-notes.tsx'
-import { Fold } from '../../ui/fold.tsx'
+import { Fold } from '../../ui/layout/fold.tsx'
 
 const SUBJECTS = ['topics', 'groups', 'sizes'] as const
 

@@ -13,7 +13,7 @@ import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { Count } from '../../domain/values/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
-import { Fold } from '../../ui/fold.tsx'
+import { Fold } from '../../ui/layout/fold.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { OutageContext } from '../../ui/stale-context.ts'
 

@@ -2,8 +2,8 @@ import { formatInteger, plural } from '#broker/data/text/format-number'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
 import { StateDot } from '../../ui/badge.tsx'
-import { Stat } from '../../ui/page.tsx'
-import { StatusBarText } from '../../ui/slots.tsx'
+import { Stat } from '../../ui/layout/page.tsx'
+import { StatusBarText } from '../../ui/layout/slots.tsx'
 import type { TypeCounts } from './subject-row.ts'
 
 export interface SchemasStatusBarProps {

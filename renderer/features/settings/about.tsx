@@ -4,7 +4,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { Properties } from '../../ui/page.tsx'
+import { Properties } from '../../ui/layout/page.tsx'
 
 /** Shows the version of Loupe, its runtime environment and the changelog. */
 export function About() {

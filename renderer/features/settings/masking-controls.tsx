@@ -7,7 +7,7 @@ import { useMasking } from '../../domain/records/use-masking.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
-import { Switch, TextArea } from '../../ui/text-field.tsx'
+import { Switch, TextArea } from '../../ui/fields/text-field.tsx'
 
 export function MaskingControls() {
   const { isMasking, toggle } = useMasking()

@@ -13,10 +13,10 @@ import {
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
-import { NumberField } from '../../ui/number-field.tsx'
-import { Page, PageScroll } from '../../ui/page.tsx'
-import { Segmented } from '../../ui/segmented.tsx'
-import { Switch } from '../../ui/text-field.tsx'
+import { NumberField } from '../../ui/fields/number-field.tsx'
+import { Segmented } from '../../ui/fields/segmented.tsx'
+import { Switch } from '../../ui/fields/text-field.tsx'
+import { Page, PageScroll } from '../../ui/layout/page.tsx'
 import { About } from './about.tsx'
 import { AssistantAccessList, AssistantConfiguration } from './assistant-access.tsx'
 import { DuplicateButton, ImportExportButtons } from './connection-buttons.tsx'
@@ -24,7 +24,7 @@ import { MaskingControls } from './masking-controls.tsx'
 import { SETTING_LABELS } from './settings-list.ts'
 import { TimeZoneField } from './time-zone-field.tsx'
 import './settings.css'
-import { Section } from '../../ui/section.tsx'
+import { Section } from '../../ui/layout/section.tsx'
 
 export function SettingsPage() {
   const { settings, update } = useSettings()

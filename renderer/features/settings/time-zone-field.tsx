@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { TimeZone } from '../../lib/format-time.ts'
-import { SelectField } from '../../ui/select-field.tsx'
+import { SelectField } from '../../ui/fields/select-field.tsx'
 
 /** `Intl` lists these zones only under the earlier name of their city. */
 const CURRENT_NAMES: Readonly<Record<string, string>> = {

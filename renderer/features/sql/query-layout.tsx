@@ -1,12 +1,12 @@
 import { useMediaQuery } from '@mantine/hooks'
 import type { ReactNode } from 'react'
-import { Page } from '../../ui/page.tsx'
-import { SplitPane } from '../../ui/split-pane.tsx'
+import { Page } from '../../ui/layout/page.tsx'
+import { SplitPane } from '../../ui/layout/split-pane.tsx'
 import { QueryActions } from './query-actions.tsx'
 import { changeQueryState, type Engine, queryTabTitle } from './query-tabs.ts'
 import './sql.css'
-import { PageTabs } from '../../ui/page-tabs.tsx'
-import { TabPanel } from '../../ui/tabs.tsx'
+import { PageTabs } from '../../ui/layout/page-tabs.tsx'
+import { TabPanel } from '../../ui/layout/tabs.tsx'
 
 /** The current statement is validated when the user has stopped typing for this long. */
 export const VALIDATION_DELAY_MS = 600

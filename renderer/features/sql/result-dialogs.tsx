@@ -5,7 +5,7 @@ import type { SqlExportFormat } from '#contract/services/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
-import { Checkbox, TextField } from '../../ui/text-field.tsx'
+import { Checkbox, TextField } from '../../ui/fields/text-field.tsx'
 import { sqlQueries } from './queries.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { AppError } from '#contract/errors'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
-import { DeleteTopicsDialog } from './delete-topics-dialog.tsx'
+import { DeleteTopicsDialog } from './dialogs/delete-topics-dialog.tsx'
 
 const USE = 'It may be in use, because not all groups can be read.'
 const PREVIEW = {

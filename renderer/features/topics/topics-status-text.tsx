@@ -1,7 +1,7 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
-import { StatusBarText } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/layout/slots.tsx'
 
 export interface TopicsStatusTextProps {
   readonly shownCount: number

@@ -24,10 +24,10 @@ import { copyText } from '../../lib/clipboard.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import type { MenuEntry } from '../../ui/menu.tsx'
-import { AddPartitionsDialog } from './add-partitions-dialog.tsx'
-import { ChangeConfigDialog } from './change-config-dialog.tsx'
-import { CreateTopicDialog } from './create-topic-dialog.tsx'
-import { DeleteTopicsDialog } from './delete-topics-dialog.tsx'
+import { AddPartitionsDialog } from './dialogs/add-partitions-dialog.tsx'
+import { ChangeConfigDialog } from './dialogs/change-config-dialog.tsx'
+import { CreateTopicDialog } from './dialogs/create-topic-dialog.tsx'
+import { DeleteTopicsDialog } from './dialogs/delete-topics-dialog.tsx'
 
 /** Identifies the dialog that is open and the topics that it acts on. */
 type ActiveDialog =

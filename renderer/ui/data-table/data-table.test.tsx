@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { userEvent } from 'vitest/browser'
 import { writeStored } from '../../lib/local-store.ts'
 import { renderWidget } from '../../testing/render-widget.tsx'
-import { type ScrollMemory, ScrollMemoryContext } from '../scroll-memory.ts'
+import { type ScrollMemory, ScrollMemoryContext } from '../layout/scroll-memory.ts'
 import type { Column } from './columns.ts'
 import { DataTable, type DataTableProps } from './data-table.tsx'
 

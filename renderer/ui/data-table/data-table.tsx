@@ -22,10 +22,10 @@ import {
 import { copyText } from '../../lib/clipboard.ts'
 import { cx } from '../../lib/cx.ts'
 import { useExportRequest } from '../csv-export.ts'
+import { useScrollMemory } from '../layout/scroll-memory.ts'
 import type { MenuEntry } from '../menu.tsx'
 import { WholeTextContext } from '../name/whole-text.tsx'
 import { Notice } from '../notice.tsx'
-import { useScrollMemory } from '../scroll-memory.ts'
 import { HiddenColumnsSign } from './column-menu.tsx'
 import {
   type CellPoint,

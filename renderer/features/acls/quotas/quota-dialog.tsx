@@ -8,8 +8,8 @@ import {
 } from '#contract/services/quotas'
 import { parseQuota } from '#logic/access/parse-quota'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
-import { Segmented } from '../../../ui/segmented.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
+import { Segmented } from '../../../ui/fields/segmented.tsx'
+import { TextField } from '../../../ui/fields/text-field.tsx'
 import { describeQuota, formatQuotaForInput, QUOTA_TEXTS, quotaAppliesToEntity } from './quota-values.ts'
 
 const ENTITY_TYPES_BY_KIND = {

@@ -15,8 +15,8 @@ import {
 } from '#contract/services/roles'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
-import { SuggestField } from '../../../ui/suggest-field.tsx'
-import { Checkbox, TextField } from '../../../ui/text-field.tsx'
+import { SuggestField } from '../../../ui/fields/suggest-field.tsx'
+import { Checkbox, TextField } from '../../../ui/fields/text-field.tsx'
 import { AclPreview } from '../acl-preview.tsx'
 
 type Cluster = Parameters<typeof planRole>[1]

@@ -10,12 +10,12 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { OpenFileButton } from '../../../domain/files/open-file-button.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { Button } from '../../../ui/button.tsx'
-import { NumberField } from '../../../ui/number-field.tsx'
+import { NumberField } from '../../../ui/fields/number-field.tsx'
+import { Segmented } from '../../../ui/fields/segmented.tsx'
+import { SelectField } from '../../../ui/fields/select-field.tsx'
+import { SuggestField } from '../../../ui/fields/suggest-field.tsx'
+import { Checkbox, TextField } from '../../../ui/fields/text-field.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
-import { Segmented } from '../../../ui/segmented.tsx'
-import { SelectField } from '../../../ui/select-field.tsx'
-import { SuggestField } from '../../../ui/suggest-field.tsx'
-import { Checkbox, TextField } from '../../../ui/text-field.tsx'
 import type { DraftProps } from './balancer-draft.ts'
 
 const MAX_LISTED_CHOICES = 200

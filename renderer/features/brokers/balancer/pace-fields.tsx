@@ -1,6 +1,6 @@
 import { MIB } from '#broker/base/units'
 import { MAX_WAVE_REPLICAS, type Pace } from '#contract/services/balancer'
-import { NumberField } from '../../../ui/number-field.tsx'
+import { NumberField } from '../../../ui/fields/number-field.tsx'
 
 const MAX_MIB_PER_SECOND = 1_000_000
 

@@ -6,7 +6,7 @@ import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import { DataTable, type DataTableProps } from '../../../ui/data-table/data-table.tsx'
 import { nameColumn } from '../../../ui/data-table/name-column.tsx'
 import { textColumn } from '../../../ui/data-table/text-column.tsx'
-import { SplitPane } from '../../../ui/split-pane.tsx'
+import { SplitPane } from '../../../ui/layout/split-pane.tsx'
 
 const KIND_LABELS = {
   topic: 'Topic',

@@ -5,7 +5,7 @@ import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
+import { TextField } from '../../../ui/fields/text-field.tsx'
 import { parseScopes, SCOPES_EXAMPLE } from '../scopes.ts'
 import { addFiles } from './files-draft.ts'
 

@@ -10,7 +10,7 @@ import { useFolderChoice } from '../../../domain/files/use-folder-choice.ts'
 import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
+import { TextField } from '../../../ui/fields/text-field.tsx'
 import { addFiles, draftStore, updateDraft } from './files-draft.ts'
 
 /** A browser does not reveal the path of a picked file, so such a file is a copy. */

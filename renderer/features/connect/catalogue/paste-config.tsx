@@ -3,8 +3,8 @@ import { type ConnectorConfig } from '#contract/services/connect'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Button } from '../../../ui/button.tsx'
-import { Section } from '../../../ui/section.tsx'
-import { TextArea } from '../../../ui/text-field.tsx'
+import { TextArea } from '../../../ui/fields/text-field.tsx'
+import { Section } from '../../../ui/layout/section.tsx'
 import { useConnectCluster } from '../connect-cluster.ts'
 
 /** Also takes a config that is pasted anywhere else on the page. */

@@ -3,9 +3,9 @@ import { listMessages } from '#contract/caveat'
 import { type ConnectorSetting } from '#contract/services/connect'
 import { CONNECTOR_MASK } from '#logic/connect/connector-secrets'
 import { LinkButton } from '../../../ui/button.tsx'
-import { SelectField } from '../../../ui/select-field.tsx'
-import { SuggestField } from '../../../ui/suggest-field.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
+import { SelectField } from '../../../ui/fields/select-field.tsx'
+import { SuggestField } from '../../../ui/fields/suggest-field.tsx'
+import { TextField } from '../../../ui/fields/text-field.tsx'
 import { choiceLabelOf, labelOf } from './setting-labels.ts'
 
 interface SettingFieldProps {

@@ -8,7 +8,7 @@ import { type ConnectorConfig, type ConnectorSetting } from '#contract/services/
 import { useClient } from '../../../bridge/client-context.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { LinkButton } from '../../../ui/button.tsx'
-import { Fold } from '../../../ui/fold.tsx'
+import { Fold } from '../../../ui/layout/fold.tsx'
 import { useConnectCluster, usePlugins } from '../connect-cluster.ts'
 import { listWarnings, SettingField } from './setting-field.tsx'
 import { labelOf } from './setting-labels.ts'

@@ -10,7 +10,7 @@ import { bytesToBase64 } from '../../../lib/bytes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, LinkButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
+import { TextField } from '../../../ui/fields/text-field.tsx'
 import { useConnectCluster } from '../connect-cluster.ts'
 
 interface AddPluginProps {

@@ -1,8 +1,8 @@
 import { MirrorSpec } from '#contract/services/mirror'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
 import { LinkButton } from '../../../ui/button.tsx'
-import { SelectField } from '../../../ui/select-field.tsx'
-import { Checkbox, TextArea, TextField } from '../../../ui/text-field.tsx'
+import { SelectField } from '../../../ui/fields/select-field.tsx'
+import { Checkbox, TextArea, TextField } from '../../../ui/fields/text-field.tsx'
 
 interface MirrorFormProps {
   readonly spec: MirrorSpec

@@ -7,8 +7,8 @@ import { errorMessage, isRefusalError } from '../../../domain/requests/describe-
 import { Count } from '../../../domain/values/values.tsx'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
+import { Section } from '../../../ui/layout/section.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
-import { Section } from '../../../ui/section.tsx'
 import { useConnectCluster } from '../connect-cluster.ts'
 
 const MAX_CAUSES = 4

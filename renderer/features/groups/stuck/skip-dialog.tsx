@@ -11,7 +11,7 @@ import { useConnection } from '../../../domain/connection/connection-context.tsx
 import { type RecordLocation } from '../../../domain/records/use-record.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
-import { Checkbox, TextField } from '../../../ui/text-field.tsx'
+import { Checkbox, TextField } from '../../../ui/fields/text-field.tsx'
 import { describeSkip } from './stuck-text.ts'
 
 export interface SkipTarget extends RecordLocation {

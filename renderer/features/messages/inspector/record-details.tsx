@@ -4,7 +4,7 @@ import type { Payload, RecordDetail } from '#contract/services/messages'
 import { type DecodedFormat, FORMATS, type PayloadFormat } from '#contract/types/payload-formats'
 import { Bytes, Timestamp } from '../../../domain/values/values.tsx'
 import { LinkButton } from '../../../ui/button.tsx'
-import { Fold } from '../../../ui/fold.tsx'
+import { Fold } from '../../../ui/layout/fold.tsx'
 import { useFilterActions } from '../filter-actions.ts'
 import { formatLabel } from '../payload-formats.ts'
 

@@ -7,7 +7,7 @@ import { FailureSummary } from '../../../domain/records/view/failure-summary.tsx
 import { RecordView } from '../../../domain/records/view/record-view.tsx'
 import { renderWithClient } from '../../../testing/render-with-client.tsx'
 import type { ClientOverrides } from '../../../testing/stub-client.ts'
-import { slotRefs } from '../../../ui/slots.tsx'
+import { slotRefs } from '../../../ui/layout/slots.tsx'
 import { RecordInspector } from './record-inspector.tsx'
 
 const payload = (kind: Payload['kind'], text: string | null, base64: string | null): Payload => ({

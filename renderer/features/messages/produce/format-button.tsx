@@ -1,6 +1,6 @@
+import { Segmented } from '../../../ui/fields/segmented.tsx'
+import { SelectField } from '../../../ui/fields/select-field.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
-import { Segmented } from '../../../ui/segmented.tsx'
-import { SelectField } from '../../../ui/select-field.tsx'
 import { formatLabel, isWindowFormat, listFormatOptions } from '../payload-formats.ts'
 import { type DraftEncoding, type PayloadDraft, type PayloadMode, withMode } from './draft.ts'
 import { looksLikeJson } from './json-problem.ts'

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
+import { TextField } from '../../../ui/fields/text-field.tsx'
 import { MAX_NAME_CHARACTERS, type NamedRecord, type NamedRecords } from './named-store.ts'
 
 export interface NamedListProps {

@@ -4,7 +4,7 @@ import { Partitioner, type WritePlan } from '#contract/types/write-plan'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { SelectField } from '../../../ui/select-field.tsx'
+import { SelectField } from '../../../ui/fields/select-field.tsx'
 import type { ProduceDraft } from './draft.ts'
 import type { TombstoneCheck } from './use-tombstone-check.ts'
 

@@ -5,8 +5,8 @@ import { MAX_VALUE_BYTES } from '#contract/values'
 import { readBase64 } from '../../../lib/read-base64.ts'
 import { Button } from '../../../ui/button.tsx'
 import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
+import { TemplateInput } from './bulk/template-input.tsx'
 import type { FileContent, PayloadDraft } from './draft.ts'
-import { TemplateInput } from './template-input.tsx'
 
 export interface PayloadInputProps {
   /** The accessible name of the field, for example `Key`. */

@@ -4,7 +4,7 @@ import { createStore, useStore } from '../../../lib/create-store.ts'
 import { cx } from '../../../lib/cx.ts'
 import { asBoolean, readStored, writeStored } from '../../../lib/local-store.ts'
 import { IconButton } from '../../../ui/button.tsx'
-import { SplitPane } from '../../../ui/split-pane.tsx'
+import { SplitPane } from '../../../ui/layout/split-pane.tsx'
 
 const isWholePageStore = createStore(readStored('produce.wholePage', asBoolean) ?? false)
 

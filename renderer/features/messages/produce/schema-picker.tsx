@@ -6,7 +6,7 @@ import { IgnoreRules } from '../../../domain/records/ignore-rules.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { Button } from '../../../ui/button.tsx'
-import { SelectField } from '../../../ui/select-field.tsx'
+import { SelectField } from '../../../ui/fields/select-field.tsx'
 import type { DraftSchema } from './draft.ts'
 import {
   defaultSubject,

@@ -7,8 +7,8 @@ import { fieldColumnId, pathOfColumn } from '#logic/records/cells'
 import { addFields, setVisible } from '../../../domain/records/table/arrange-columns.ts'
 import { listNestedFields } from '../../../domain/records/table/field-catalog.ts'
 import { Button } from '../../../ui/button.tsx'
+import { Checkbox, TextField } from '../../../ui/fields/text-field.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
-import { Checkbox, TextField } from '../../../ui/text-field.tsx'
 import type { RecordTable } from './use-record-table.ts'
 
 /** More check boxes would make the panel slow. The search finds the others. */

@@ -6,9 +6,9 @@ import { hasScript } from '#logic/records/view-file'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { useChangeViews } from '../../../domain/views/use-views.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../../ui/dialog.tsx'
+import { TextField } from '../../../ui/fields/text-field.tsx'
+import { Properties } from '../../../ui/layout/page.tsx'
 import { Notice } from '../../../ui/notice.tsx'
-import { Properties } from '../../../ui/page.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
 import { formatLabel } from '../payload-formats.ts'
 
 const VERBS = { save: 'Save', rename: 'Rename', import: 'Import' }

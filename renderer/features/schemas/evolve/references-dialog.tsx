@@ -12,9 +12,9 @@ import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { parseJson } from '../../../lib/json-lossless.ts'
 import { IconButton } from '../../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../../ui/dialog.tsx'
+import { SelectField } from '../../../ui/fields/select-field.tsx'
+import { TextField } from '../../../ui/fields/text-field.tsx'
 import { Name } from '../../../ui/name/name.tsx'
-import { SelectField } from '../../../ui/select-field.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
 import { TYPE_LABELS } from '../schema-text.ts'
 
 export interface ReferencesDialogProps {

@@ -13,8 +13,8 @@ import { saveFile } from '../../../lib/save-file.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
-import { Segmented } from '../../../ui/segmented.tsx'
-import { Checkbox, TextField } from '../../../ui/text-field.tsx'
+import { Segmented } from '../../../ui/fields/segmented.tsx'
+import { Checkbox, TextField } from '../../../ui/fields/text-field.tsx'
 
 const TYPING_DELAY_MS = 400
 const SCOPES = [

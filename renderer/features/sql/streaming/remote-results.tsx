@@ -1,6 +1,6 @@
 import { memo, useState } from 'react'
 import type { RemoteEngine } from '#contract/services/ksql'
-import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
+import { TabPanel, Tabs } from '../../../ui/layout/tabs.tsx'
 import { EngineJobs } from './engine-jobs.tsx'
 import { ENGINE_LABELS } from './remote-engines.ts'
 import { Rows } from './streaming-results.tsx'

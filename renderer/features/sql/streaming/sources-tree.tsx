@@ -10,7 +10,7 @@ import { NameTree, type TreeRow } from '../../../domain/lists/name-tree.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { asStringList, asText } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
-import { FilterBox } from '../../../ui/filter-box.tsx'
+import { FilterBox } from '../../../ui/fields/filter-box.tsx'
 
 interface SourcesTreeProps {
   /** What a topic becomes: a stream, or a table of Flink. */

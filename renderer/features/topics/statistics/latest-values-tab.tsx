@@ -12,10 +12,10 @@ import { linkToRecord, StoredRecordInspector } from '../../../domain/records/vie
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import { EmptyState } from '../../../ui/empty-state.tsx'
-import { InspectorBeside } from '../../../ui/inspector-panel.tsx'
+import { Checkbox, TextField } from '../../../ui/fields/text-field.tsx'
+import { InspectorBeside } from '../../../ui/layout/inspector-panel.tsx'
+import { StatusBarText, useInspector } from '../../../ui/layout/slots.tsx'
 import { Notice } from '../../../ui/notice.tsx'
-import { StatusBarText, useInspector } from '../../../ui/slots.tsx'
-import { Checkbox, TextField } from '../../../ui/text-field.tsx'
 import { TopicQuery, type TopicQueryResult } from './topic-query.tsx'
 
 /** SQL has neither the size of a whole record nor the number of its headers. */

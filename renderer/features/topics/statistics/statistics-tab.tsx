@@ -5,10 +5,10 @@ import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#log
 import { Bytes, Count } from '../../../domain/values/values.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { Figure, Figures } from '../../../ui/figure.tsx'
-import { PageScroll } from '../../../ui/page.tsx'
+import { PageScroll } from '../../../ui/layout/page.tsx'
+import { Section } from '../../../ui/layout/section.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
 import { RatioBar } from '../../../ui/progress.tsx'
-import { Section } from '../../../ui/section.tsx'
 import { TopicQuery, type TopicQueryResult } from './topic-query.tsx'
 
 const MAX_LISTED_PARTITIONS = 24

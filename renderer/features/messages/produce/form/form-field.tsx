@@ -9,8 +9,8 @@ import { BYTE_MARKS } from '#broker/data/paths/byte-marks'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 import { Button, IconButton } from '../../../../ui/button.tsx'
 import type { TextProblem } from '../../../../ui/code-editor/code-editor-props.ts'
-import { SelectField } from '../../../../ui/select-field.tsx'
-import { TextField } from '../../../../ui/text-field.tsx'
+import { SelectField } from '../../../../ui/fields/select-field.tsx'
+import { TextField } from '../../../../ui/fields/text-field.tsx'
 import {
   branchLabel,
   type FieldType,

@@ -1,8 +1,8 @@
 import { formatJson, type JsonNode, parseJson } from '../../../../lib/json-lossless.ts'
 import { nowMs } from '../../../../lib/now.ts'
 import { Button } from '../../../../ui/button.tsx'
-import { SelectField } from '../../../../ui/select-field.tsx'
-import { TextField } from '../../../../ui/text-field.tsx'
+import { SelectField } from '../../../../ui/fields/select-field.tsx'
+import { TextField } from '../../../../ui/fields/text-field.tsx'
 import { type FieldType, isNumeric } from './field-type.ts'
 
 export interface ScalarInputProps {
