@@ -21,8 +21,8 @@ export default defineConfig({
     // The UI is the same in the browser and in Electron, so only the main user flows are repeated in Electron.
     { name: 'electron', grep: MAIN_USER_FLOWS },
     // `npm run interop` starts the cluster for these tests.
-    { name: 'kafka', testDir: 'e2e/kafka' },
-    { name: 'packaged', testDir: 'e2e/packaged' },
+    { name: 'kafka', testDir: 'e2e/interop/ui' },
+    { name: 'packaged', testDir: 'e2e/install/packaged' },
     // Playwright empties the output directory before each run, so separate directories keep the earlier failures.
   ].map((project) => ({ ...project, outputDir: `test-results/${project.name}` })),
 })

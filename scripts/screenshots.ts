@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { openLauncher } from '../e2e/launch-app.ts'
-import { PICTURES, WARM_UP_MS } from '../e2e/screens/pictures.ts'
+import { openLauncher } from '../e2e/ui/launch-app.ts'
+import { PICTURES, WARM_UP_MS } from '../e2e/ui/screens/pictures.ts'
 import { findChromium } from './test-runner/test-tools.ts'
 
 const FOLDER = path.resolve(import.meta.dirname, '../docs/screenshots')

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { KitProject } from '../../e2e/wire/kit-project.ts'
+import { KitProject } from '../../e2e/install/kit-project.ts'
 import type { Metric } from '../metric.ts'
 
 const EMBEDDED_KAFKA =

@@ -1,6 +1,6 @@
 /** The everyday jobs of the window, for `everyday.bench.ts`. Each opens a page on a connection that has read nothing. */
 import type { Page } from 'playwright'
-import { goToRoute } from '../../e2e/screens/shell.ts'
+import { goToRoute } from '../../e2e/ui/screens/shell.ts'
 import { connectorAt, orderAt, range, topicAt } from '../../electron/testing/everyday/fill-cluster.ts'
 import type { Facts } from '../../electron/testing/everyday/jobs.ts'
 import { measureMs } from '../window/app-page.ts'

@@ -15,7 +15,7 @@ import { assert } from '#broker/base/assert'
 import { describeError } from '#broker/base/logger'
 import { MIB, MINUTE_MS } from '#broker/base/units'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { goToRoute, waitForLocalCluster } from '../../e2e/screens/shell.ts'
+import { goToRoute, waitForLocalCluster } from '../../e2e/ui/screens/shell.ts'
 import { openBackend } from '../../electron/cli/connection/backend.ts'
 import {
   AUTHORIZER_CONFIGS,

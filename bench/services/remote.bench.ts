@@ -11,7 +11,7 @@ import { promisify } from 'node:util'
 import type { Page } from 'playwright'
 import { KafkaClient, systemRuntime } from '#broker'
 import type { AppClient } from '#contract'
-import { goToRoute } from '../../e2e/screens/shell.ts'
+import { goToRoute } from '../../e2e/ui/screens/shell.ts'
 import { openBackend } from '../../electron/cli/connection/backend.ts'
 import { readRecords } from '../../electron/cli/records/text-records.ts'
 import {

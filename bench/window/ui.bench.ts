@@ -5,8 +5,8 @@
 
 import type { Page } from 'playwright'
 import { KafkaClient, systemRuntime } from '#broker'
-import { readRegistryUrl, registerSchema, writeSubjects } from '../../e2e/screens/schema-registry.ts'
-import { goToRoute } from '../../e2e/screens/shell.ts'
+import { readRegistryUrl, registerSchema, writeSubjects } from '../../e2e/ui/screens/schema-registry.ts'
+import { goToRoute } from '../../e2e/ui/screens/shell.ts'
 import { findKcat } from '../../scripts/test-runner/test-tools.ts'
 import { type Metric, median } from '../metric.ts'
 import { fillCluster, LARGE_VALUE_TOPIC, ORDERS_RECORD_COUNT, ORDERS_TOPIC } from '../scale-fixture.ts'

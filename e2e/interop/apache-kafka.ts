@@ -1,4 +1,4 @@
-/** Starts an Apache Kafka cluster from its published jars, and runs the UI tests in `e2e/kafka` against it. */
+/** Starts an Apache Kafka cluster from its published jars, and runs the UI tests in `e2e/interop/ui` against it. */
 import fs from 'node:fs'
 import net from 'node:net'
 import path from 'node:path'
@@ -25,7 +25,7 @@ const MAX_PORT_ATTEMPTS = 100
 /** The results of `findFreePort`. A complete interop run needs a few hundred ports at most. */
 const returnedPorts = new Set<number>()
 
-/** Runs one spec file in `e2e/kafka`. */
+/** Runs one spec file in `e2e/interop/ui`. */
 export async function runUiTests(
   { commands }: RunContext,
   spec: string,

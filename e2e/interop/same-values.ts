@@ -1,7 +1,7 @@
 /** Python writes the values of the round trips, Loupe turns them into text and back, and Python reads them again. */
-import { runLoupe } from '../wire/round-trips/command-ways.ts'
-import { generateSamples } from '../wire/round-trips/samples.ts'
-import { openSite, registerSample } from '../wire/round-trips/trip.ts'
+import { runLoupe } from '../writes/round-trips/command-ways.ts'
+import { generateSamples } from '../writes/round-trips/samples.ts'
+import { openSite, registerSample } from '../writes/round-trips/trip.ts'
 import type { Program } from './program.ts'
 import { pythonCommand } from './toolchains.ts'
 

@@ -1,4 +1,4 @@
-/** The writes that `e2e/wire/write-guarantees.test.ts` does not generate: odd input, later records, and the choices of a refusal. */
+/** The writes that `e2e/writes/write-guarantees.test.ts` does not generate: odd input, later records, and the choices of a refusal. */
 
 import fs from 'node:fs'
 import path from 'node:path'

@@ -42,7 +42,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   installs: {
-    files: ['e2e/packaged/release.spec.ts'],
+    files: ['e2e/install/packaged/release.spec.ts'],
     fullFiles: wire('install'),
     guards: [
       ...BUILD,
@@ -55,7 +55,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   'linux-desktop': {
-    files: ['e2e/packaged/linux-desktop.spec.ts', 'e2e/packaged/keychain.spec.ts'],
+    files: ['e2e/install/packaged/linux-desktop.spec.ts', 'e2e/install/packaged/keychain.spec.ts'],
     guards: [
       'electron/platform/electron/',
       'electron/flags/app-flags.ts',
@@ -234,7 +234,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   'local-clusters': {
     files: [
       ...app('experiments', 'local-clusters'),
-      'e2e/wire/working-days.test.ts',
+      'e2e/projects/working-days.test.ts',
       ...inFolder('electron/services/local-cluster', 'cluster-host'),
       ...specs('bad-input', 'cluster-changes', 'failure-lab', 'faults', 'killed-broker', 'outage'),
     ],

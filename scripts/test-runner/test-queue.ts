@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { TestReport } from './test-reports.ts'
 import KEPT_SECONDS from './test-times.json' with { type: 'json' }
 
-/** Each slot has its own range of ports (`e2e/fixtures.ts`). More would reach the ports that the system hands out. */
+/** Each slot has its own range of ports (`e2e/ui/fixtures.ts`). More would reach the ports that the system hands out. */
 const MAX_SLOTS = 8
 
 /** More slots than cores, because a test with a cluster waits for about half of its time. */

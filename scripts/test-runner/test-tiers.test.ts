@@ -12,9 +12,9 @@ const suites = Object.values(RELEASE_SUITES)
 const imports = readImportGraph(root)
 
 it('gives each test file to exactly one program', () => {
-  // `npm run interop` runs e2e/kafka.
+  // `npm run interop` runs e2e/interop/ui.
   const testFiles = listSourceFiles(root).filter(
-    (file) => /[.](test|spec)[.]tsx?$/.test(file) && !file.startsWith('e2e/kafka/'),
+    (file) => /[.](test|spec)[.]tsx?$/.test(file) && !file.startsWith('e2e/interop/ui/'),
   )
   expect(files.toSorted()).toEqual(testFiles.toSorted())
 })
@@ -39,7 +39,7 @@ it('guards only code that exists', () => {
 
 it('runs in the release tier what a file leaves out of the gate', () => {
   const shortenedFiles = imports
-    .filter(({ to }) => to === 'broker/testing/full-run.ts' || to === 'e2e/release-test.ts')
+    .filter(({ to }) => to === 'broker/testing/full-run.ts' || to === 'e2e/ui/release-test.ts')
     .map(({ from }) => from)
   expect(suites.flatMap(({ fullFiles = [] }) => fullFiles).toSorted()).toEqual(
     [...new Set(shortenedFiles)].filter((file) => files.includes(file)).toSorted(),
@@ -56,8 +56,8 @@ it('runs each tagged test in Electron, in the gate or in the release tier', () =
 
 it.each([
   ['kits/python/loupe_kafka/cluster.py', ['kits']],
-  ['e2e/wire/kerberos.test.ts', ['networks']],
-  ['e2e/wire/wine-machine.ts', ['windows']],
+  ['e2e/protocol/kerberos.test.ts', ['networks']],
+  ['e2e/install/wine-machine.ts', ['windows']],
   ['broker/ecosystem/connect/connectors/mirror/a-new-file.ts', ['mirrors']],
   ['README.md', []],
 ])('names the release suites that a change of %s needs', (file, names) => {

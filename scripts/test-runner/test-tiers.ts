@@ -18,7 +18,7 @@ const TEST_PATTERNS: Readonly<Record<TestKind, readonly string[]>> = {
   components: ['renderer/**/*.test.tsx'],
   cluster: ['{broker,electron}/**/*.integration.test.ts', 'e2e/wire/**/*.test.ts'],
   chromium: ['e2e/specs/*.spec.ts'],
-  packaged: ['e2e/packaged/*.spec.ts'],
+  packaged: ['e2e/install/packaged/*.spec.ts'],
 }
 
 /** A file of unit tests that usually takes this long is slow. */
@@ -27,19 +27,19 @@ const MIN_SLOW_UNIT_SECONDS = 4
 /** The fast tier has the other unit tests and these files, which are listed under what they prove. */
 export const FAST_FILES: Readonly<Record<string, readonly string[]>> = {
   'the released manual keeps working': ['commands', 'sentences', 'upgrade-steps'].map(
-    (name) => `e2e/wire/released-manual/${name}.test.ts`,
+    (name) => `e2e/upgrades/released-manual/${name}.test.ts`,
   ),
-  'released data opens whole': ['e2e/wire/released-data.test.ts'],
-  'the main journey works in a browser': ['e2e/specs/main-tasks.spec.ts'],
-  'nothing is lost': ['e2e/wire/durability.test.ts'],
+  'released data opens whole': ['e2e/upgrades/released-data.test.ts'],
+  'the main journey works in a browser': ['e2e/ui/shell/main-tasks.spec.ts'],
+  'nothing is lost': ['e2e/protocol/durability.test.ts'],
   masking: ['electron/cli/mcp/mcp.integration.test.ts'],
   'write protection': ['electron/services/changes/changes-service.integration.test.ts'],
-  'few rights': ['electron/integration/limited-rights.integration.test.ts'],
-  'exact values': ['e2e/wire/int64-fields.test.ts'],
+  'few rights': ['e2e/connections/limited-rights.test.ts'],
+  'exact values': ['e2e/protocol/int64-fields.test.ts'],
 }
 
 /** The gate runs these files in Electron too: what Chromium cannot show, and one journey. */
-export const ELECTRON_FILES = ['e2e/specs/main-tasks.spec.ts', 'e2e/specs/window.spec.ts']
+export const ELECTRON_FILES = ['e2e/ui/shell/main-tasks.spec.ts', 'e2e/ui/shell/window.spec.ts']
 
 const root = path.resolve(import.meta.dirname, '../..')
 

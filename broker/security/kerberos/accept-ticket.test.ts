@@ -1,4 +1,4 @@
-/** Tickets that MIT's KDC and clients do not write. `e2e/wire/kerberos.test.ts` has the real ones. */
+/** Tickets that MIT's KDC and clients do not write. `e2e/protocol/kerberos.test.ts` has the real ones. */
 import { expect, it } from 'vitest'
 import { acceptTicket } from './accept-ticket.ts'
 import { encode, encodeFields, TAG } from './der.ts'

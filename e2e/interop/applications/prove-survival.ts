@@ -6,8 +6,8 @@ import { SURVIVAL_FAULTS } from '../../../broker/model/applications/fault.ts'
 import { listSeeds } from '../../../broker/testing/case-counts.ts'
 import { openControlPort } from '../../../electron/control/control-port.ts'
 import { startCluster } from '../../../electron/library.ts'
-import type { Choices } from '../../wire/survival/application.ts'
-import { runGenerated } from '../../wire/survival/run-generated.ts'
+import type { Choices } from '../../applications/survival/application.ts'
+import { runGenerated } from '../../applications/survival/run-generated.ts'
 import { CheckFailure, expectEqual } from '../checks.ts'
 import type { Command } from '../commands.ts'
 import type { Program, RunContext } from '../program.ts'
@@ -30,7 +30,7 @@ const CLIENTS: readonly Client[] = [
     command: ([bootstrap = '', name = '', commit, filters, fanOut]) => ({
       file: process.execPath,
       args: [
-        path.join(import.meta.dirname, '../../wire/survival/application.ts'),
+        path.join(import.meta.dirname, '../../applications/survival/application.ts'),
         bootstrap,
         name,
         JSON.stringify({ commit, retries: true, filters: filters === 'true', fanOut: Number(fanOut) }),

@@ -1,5 +1,5 @@
 /** Runs the streams library on Apache Kafka. */
-import { runKillScenario } from '../../wire/streams-kills.ts'
+import { runKillScenario } from '../../pipelines/streams-kills.ts'
 import { startKafkaNodes } from '../apache-kafka.ts'
 import type { Program } from '../program.ts'
 

@@ -1,5 +1,5 @@
 /**
- * One consumer process, with the habits of a real client. `e2e/wire/consumer-habits.test.ts` checks these habits against
+ * One consumer process, with the habits of a real client. `e2e/health/consumer-habits.test.ts` checks these habits against
  * the real ones.
  */
 import type { Dice } from '#broker/testing/simulation/world/dice'

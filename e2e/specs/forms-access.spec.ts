@@ -1,9 +1,0 @@
-/** Tries the forms for ACLs, users and quotas at a person's pace. `forms.spec.ts` checks that no form is left out. */
-import { test } from '../fixtures.ts'
-import { withBench } from '../forms/bench.ts'
-import { ACCESS_RECIPES, secureCluster } from '../forms/recipes/administration.ts'
-import { listFormTests } from '../forms/try-forms.ts'
-
-test.beforeEach(({ loupe }) => withBench(loupe, secureCluster))
-
-for (const { title, run } of listFormTests(ACCESS_RECIPES)) test(title, ({ loupe }) => run(loupe))
