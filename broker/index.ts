@@ -2,7 +2,7 @@
 
 export type { SaslLogin } from './client/connection/sasl-login.ts'
 export { type ClientAccess, createSecuredNetwork } from './client/connection/secured-network.ts'
-export * from './client/index.ts'
+export * from './client/library.ts'
 export type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
 export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
 export type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'

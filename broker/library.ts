@@ -4,7 +4,7 @@
  * step. Loupe's own code imports `index.ts` instead.
  */
 
-export * from './client/index.ts'
+export * from './client/library.ts'
 export type {
   ConnectRecord,
   ConverterPlugin,

@@ -5,7 +5,7 @@
 import path from 'node:path'
 import { createLogger, type LogRecord } from './base/logger.ts'
 import type { TlsIdentity } from './base/network.ts'
-import { KafkaClient } from './client/index.ts'
+import { KafkaClient } from './client/library.ts'
 import { RegistryClient } from './client/registry/registry-client.ts'
 import {
   type RegistrySchemaOptions,

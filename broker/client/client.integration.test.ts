@@ -7,7 +7,7 @@ import { tcpNetwork } from '../system/runtime/node-network.ts'
 import { systemClock } from '../system/runtime/system-clock.ts'
 import { systemRandom } from '../system/runtime/system-random.ts'
 import { startTestCluster } from '../testing/start-test-cluster.ts'
-import { type Consumer, type ConsumerRecord, KafkaClient } from './index.ts'
+import { type Consumer, type ConsumerRecord, KafkaClient } from './library.ts'
 
 /** A recent timestamp, so that retention does not delete the records. */
 const BASE_TIMESTAMP_MS = Math.floor(systemClock.nowMs()) - 600_000

@@ -17,7 +17,7 @@ import {
   type RebalanceListener,
   type RunGroupMemberOptions,
   type TopicPartition,
-} from './index.ts'
+} from './library.ts'
 
 const runtime = createClientRuntime(null)
 let cluster: RunningCluster

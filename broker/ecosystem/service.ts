@@ -7,7 +7,7 @@
  */
 import { once } from 'node:events'
 import { describeError, type Logger } from '../base/logger.ts'
-import type { KafkaClientOptions } from '../client/index.ts'
+import type { KafkaClientOptions } from '../client/library.ts'
 import { basicAuthorization, type HttpEndpoint } from '../system/http/http-client.ts'
 import { CONTAINER_PORT_OFFSET, openPortRelay } from '../system/http/port-relay.ts'
 import { isPortInUse } from '../system/ports/claim-port.ts'

@@ -1,5 +1,5 @@
 import { type ClientAccess, createSecuredNetwork } from '../client/connection/secured-network.ts'
-import type { KafkaClientOptions } from '../client/index.ts'
+import type { KafkaClientOptions } from '../client/library.ts'
 import { tcpNetwork } from '../system/runtime/node-network.ts'
 import { systemClock } from '../system/runtime/system-clock.ts'
 import { systemRandom } from '../system/runtime/system-random.ts'

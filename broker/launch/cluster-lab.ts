@@ -1,6 +1,6 @@
 /** Gives each local cluster the lab for its applications. */
 
-import { KafkaClient } from '../client/index.ts'
+import { KafkaClient } from '../client/library.ts'
 import type { ApplicationLab } from '../model/applications/application-lab.ts'
 import { createLab } from '../server/applications/control/create-lab.ts'
 import type { Observers } from '../server/applications/control/observers.ts'

@@ -12,7 +12,7 @@ import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { formatAcceptedFindings } from '#logic/health/accepted-findings'
 import { readCheck } from '../../electron/cli/lab/check-findings.ts'
-import { formatPermissions } from '../../electron/services/config-files/format-permissions.ts'
+import { formatPermissions } from '../../electron/engines/config-files/format-permissions.ts'
 
 const WAIT = { timeout: WAIT_TIMEOUT_MS }
 let cluster: RunningCluster

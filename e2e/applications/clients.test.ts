@@ -23,8 +23,8 @@ import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { toObserved } from '#contract/services/clients'
 import { openControlPort } from '../../electron/control/control-port.ts'
+import { formatPermissions } from '../../electron/engines/config-files/format-permissions.ts'
 import { listGroupClients } from '../../electron/services/clients/list-group-clients.ts'
-import { formatPermissions } from '../../electron/services/config-files/format-permissions.ts'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 
 const WAIT = { timeout: WAIT_TIMEOUT_MS }

@@ -14,11 +14,11 @@ import type { ConnectionId } from '#contract/values'
 import { toReviewedChange, toStagedChange } from '#logic/changes/change-batches'
 import { CONNECTOR_MASK } from '#logic/connect/connector-secrets'
 import { startOwnServices } from '../../electron/cli/connection/own-services.ts'
+import { readLiveSchemas } from '../../electron/engines/config-files/read-live-schemas.ts'
 import { CopiedSchemas } from '../../electron/engines/copy/exact/copied-schemas.ts'
 import { openRegistry } from '../../electron/engines/decode/open-registry.ts'
 import { RegistryReader } from '../../electron/engines/decode/registry-reader.ts'
 import { inParallel } from '../../electron/runtime/in-parallel.ts'
-import { readLiveSchemas } from '../../electron/services/config-files/read-live-schemas.ts'
 import { callRegistry, readSubject } from '../../electron/testing/generated-subjects.ts'
 
 const folder = createTemporaryFolder()

@@ -1,7 +1,7 @@
 /** Reads and restores what a cluster stores beside topics and groups: configs, ACLs, quotas and users. */
 
 import { throwFirstError } from '#broker/client/failures'
-import type { ConfigResource, KafkaClient } from '#broker/client/index'
+import type { ConfigResource, KafkaClient } from '#broker/client/library'
 import { listConfigResources } from '#broker/protocol/generated/list-config-resources'
 import { KafkaError } from '#broker/protocol/kafka-error'
 import { MIN_ISR_CONFIG } from '#broker/server/metadata/cluster-configs'

@@ -1,6 +1,6 @@
 import { partitionKey } from '#broker/base/partition-key'
 import { throwFirstError } from '#broker/client/failures'
-import type { KafkaClient } from '#broker/client/index'
+import type { KafkaClient } from '#broker/client/library'
 import { formatNames } from '#broker/data/text/format-names'
 import { MAX_NAMED_ITEMS } from './group-facts.ts'
 import { readRanges } from './record-baseline.ts'

@@ -1,7 +1,7 @@
 /** Reads what the waits need to know of a group. */
 
 import { throwFirstError } from '#broker/client/failures'
-import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } from '#broker/client/index'
+import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } from '#broker/client/library'
 import { formatNames } from '#broker/data/text/format-names'
 import { plural } from '#broker/data/text/format-number'
 import { decodeSubscribedTopics } from '#broker/protocol/consumer-protocol'

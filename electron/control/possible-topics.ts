@@ -5,7 +5,7 @@
  */
 
 import { labOf } from '#broker'
-import type { ClusterMetadata, GroupDescription } from '#broker/client/index'
+import type { ClusterMetadata, GroupDescription } from '#broker/client/library'
 import { isDefaultName, toApplicationName } from '#broker/model/applications/client-name'
 import type { TopicLookup } from '#broker/model/applications/topic-lookup'
 import type { TaskResult } from '#broker/server/cluster/control-messages'

@@ -1,6 +1,6 @@
 import { partitionKey } from '#broker/base/partition-key'
 import { MIB } from '#broker/base/units'
-import type { KafkaClient, TopicMetadata } from '#broker/client/index'
+import type { KafkaClient, TopicMetadata } from '#broker/client/library'
 import type { BatchRecord } from '#broker/client/producer/producer-types'
 import { AppError } from '#contract/errors'
 import { listPartitions, readOffsets } from './test-cluster.ts'

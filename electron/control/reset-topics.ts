@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { throwFirstError } from '#broker/client/failures'
-import type { KafkaClient, TopicMetadata } from '#broker/client/index'
+import type { KafkaClient, TopicMetadata } from '#broker/client/library'
 import { AppError } from '#contract/errors'
 import { waitForMetadata } from '../engines/cluster/view/wait-for-metadata.ts'
 import type { ClusterState } from './cluster-state.ts'

@@ -1,7 +1,7 @@
 /** The waits for a group. docs/reference/test-kits.md says what is true when each returns. */
 import { isDeepStrictEqual } from 'node:util'
 import { partitionKey } from '#broker/base/partition-key'
-import type { ClusterMetadata, GroupDescription } from '#broker/client/index'
+import type { ClusterMetadata, GroupDescription } from '#broker/client/library'
 import { plural } from '#broker/data/text/format-number'
 import type { WaitOptions } from '#broker/launch/test-control'
 import { AppError } from '#contract/errors'

@@ -18,9 +18,9 @@ import {
   type TimerProfile,
 } from '#broker'
 import type { FlagValues } from '../cli/flags.ts'
+import type { ServerSettings } from '../engines/config-files/server-resources.ts'
 import type { DeploymentSource } from '../engines/project/read-deployment.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
-import type { ServerSettings } from '../services/config-files/server-resources.ts'
 import { CLUSTER_PROGRAM } from './cluster-program.ts'
 import { type ConnectFlags, toConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readPastedResources } from '../services/config-files/read-files.ts'
+import { readPastedResources } from '../engines/config-files/read-files.ts'
 import { readConnectorConfig } from '../services/connect/read-config.ts'
 
 const read = (text: string) => readConnectorConfig(text, readPastedResources)

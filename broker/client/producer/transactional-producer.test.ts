@@ -8,7 +8,7 @@ import { ClusterFixture } from '../../testing/cluster-fixture.ts'
 import { ClientCore } from '../client-core.ts'
 import { SHARED_CONNECTION } from '../connection-pool.ts'
 import { UnreachableError } from '../failures.ts'
-import { type ConsumerRecord, KafkaClient } from '../index.ts'
+import { type ConsumerRecord, KafkaClient } from '../library.ts'
 import { MAX_UNREACHABLE_ATTEMPTS } from '../retry.ts'
 import { KafkaTransactionalProducer } from './transactional-producer.ts'
 

@@ -1,7 +1,7 @@
 /** Starts Kafka Connect in this thread: its worker and its REST API. */
 
 import { MIB } from '../../base/units.ts'
-import { KafkaClient } from '../../client/index.ts'
+import { KafkaClient } from '../../client/library.ts'
 import { ConnectError } from '../../data/serde/model/data-error.ts'
 import { KafkaError } from '../../protocol/kafka-error.ts'
 import { HttpError } from '../../system/http/http-error.ts'

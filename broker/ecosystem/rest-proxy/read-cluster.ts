@@ -6,7 +6,7 @@ import type {
   PartitionMetadata,
   TopicMetadata,
   TopicPartition,
-} from '../../client/index.ts'
+} from '../../client/library.ts'
 import type { CallContext } from './api-call.ts'
 import { ProxyError } from './proxy-error.ts'
 

@@ -1,6 +1,6 @@
 import http from 'node:http'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { KafkaClient } from '../../client/index.ts'
+import { KafkaClient } from '../../client/library.ts'
 import { createClientRuntime, type RunningCluster, startRestProxy } from '../../index.ts'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '../../security/acl.ts'
 import { startTestCluster } from '../../testing/start-test-cluster.ts'

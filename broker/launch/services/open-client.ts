@@ -1,4 +1,4 @@
-import { KafkaClient } from '../../client/index.ts'
+import { KafkaClient } from '../../client/library.ts'
 import type { OpenClient } from '../../ecosystem/connect/tasks/kafka-clients.ts'
 import { createClientRuntime } from '../client-runtime.ts'
 

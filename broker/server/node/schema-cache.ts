@@ -6,7 +6,7 @@
 import pLimit from 'p-limit'
 import type { Logger } from '../../base/logger.ts'
 import type { Runtime } from '../../base/runtime.ts'
-import { type CompactedTopicReader, KafkaClient } from '../../client/index.ts'
+import { type CompactedTopicReader, KafkaClient } from '../../client/library.ts'
 import type { StoredSchema } from '../../client/registry/registry-types.ts'
 import { schemaGuid } from '../../client/registry/schema-guid.ts'
 import { RETIRED_SUBJECT } from '../../client/registry/subject-name.ts'

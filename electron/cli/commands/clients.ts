@@ -106,7 +106,7 @@ export const clients: CommandGroup = {
       examples: ['clients acls billing --as Role'],
       flags: { ...LAB_FLAGS, as: choiceFlag('the kind of the file', AclFileKind.options, 'KafkaUser') },
       run: async (call) => {
-        const { formatPermissions } = await import('../../services/config-files/format-permissions.ts') // it loads YAML
+        const { formatPermissions } = await import('../../engines/config-files/format-permissions.ts') // it loads YAML
         const application = await labOfCall(call).clients.describe(call.args[0] ?? '')
         await call.terminal.print(formatPermissions(application, call.flags.as))
         if (application.caveat !== null) call.terminal.note(application.caveat)

@@ -15,8 +15,8 @@ import {
 } from '#contract/services/config-files'
 import { OldOffsetsChoice } from '#contract/services/connect'
 import { summarizeProblems } from '#logic/changes/change-results'
+import { listConfigFiles } from '../../engines/config-files/disk-files.ts'
 import { UsageError } from '../../flags/options.ts'
-import { listConfigFiles } from '../../services/config-files/disk-files.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applySteps, type Step } from '../changes/apply-steps.ts'
 import {

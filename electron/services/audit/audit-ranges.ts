@@ -2,7 +2,7 @@
 
 import { assert } from '#broker/base/assert'
 import { MINUTE_MS } from '#broker/base/units'
-import type { TopicPartition } from '#broker/client/index'
+import type { TopicPartition } from '#broker/client/library'
 import type { AuditOptions, AuditRole } from '#broker/model/applications/audit'
 import { type LogReader, listPositions, type Offsets, offsetOf, toOffsets } from './read-logs.ts'
 

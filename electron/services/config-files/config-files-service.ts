@@ -8,9 +8,9 @@ import type { AppServices } from '#contract'
 import { ObjectKind } from '#contract/services/config-files'
 import type { ConnectionId } from '#contract/values'
 import { withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import type { LocalCopyParts } from './compare/local-copy.ts'
-import { openPath, saveDiskFile } from './disk-files.ts'
-import type { LiveCluster } from './read-live-state.ts'
+import type { LocalCopyParts } from '../../engines/config-files/compare/local-copy.ts'
+import { openPath, saveDiskFile } from '../../engines/config-files/disk-files.ts'
+import type { LiveCluster } from '../../engines/config-files/read-live-state.ts'
 
 interface Dependencies extends LocalCopyParts {
   readonly access: LiveCluster['access']
@@ -39,25 +39,25 @@ export function createConfigFilesService(parts: Dependencies): AppServices['conf
     plan: ({ connectionId, connectUrl, files, ...options }, context) =>
       withAppErrors('Comparing the files with the cluster', async () => {
         const [{ planFiles }, { ConfigFiles }] = await Promise.all([
-          import('./plan-files.ts'),
-          import('./read-files.ts'),
+          import('../../engines/config-files/plan-files.ts'),
+          import('../../engines/config-files/read-files.ts'),
         ])
         return planFiles(toCluster(connectionId, context, connectUrl), new ConfigFiles(files), options)
       }),
     export: ({ connectionId, connectUrl, scopes }, context) =>
       withAppErrors('Reading the configuration', async () =>
-        (await import('./export-cluster.ts')).exportCluster(
+        (await import('../../engines/config-files/export-cluster.ts')).exportCluster(
           toCluster(connectionId, context, connectUrl),
           scopes,
         ),
       ),
-    check: async (file) => (await import('./editor-help.ts')).checkFile(file),
-    completions: async () => (await import('./editor-help.ts')).listCompletions(),
+    check: async (file) => (await import('../../engines/config-files/editor-help.ts')).checkFile(file),
+    completions: async () => (await import('../../engines/config-files/editor-help.ts')).listCompletions(),
     open: ({ path }) => openPath(path),
     save: (file) => saveDiskFile(file).then(() => ({})),
     compare: ({ sourceId, connectionId, ...options }, context) =>
       withAppErrors('Comparing the clusters', async () => {
-        const { compareClusters } = await import('./compare/compare-clusters.ts')
+        const { compareClusters } = await import('../../engines/config-files/compare/compare-clusters.ts')
         return compareClusters(
           { source: toCluster(sourceId, context), target: toCluster(connectionId, context) },
           options,
@@ -65,7 +65,7 @@ export function createConfigFilesService(parts: Dependencies): AppServices['conf
       }),
     copyToLocal: (input, context) =>
       withAppErrors('Reading the clusters', async () => {
-        const { startLocalCopy } = await import('./compare/local-copy.ts')
+        const { startLocalCopy } = await import('../../engines/config-files/compare/local-copy.ts')
         return startLocalCopy(
           { source: toCluster(input.sourceId, context), target: toCluster(input.connectionId, context) },
           input,

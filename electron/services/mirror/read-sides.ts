@@ -9,7 +9,7 @@ import {
 } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { SeededRandom } from '#broker/base/random'
-import type { Isolation } from '#broker/client/index'
+import type { Isolation } from '#broker/client/library'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'

@@ -3,7 +3,7 @@
  * own, so Kafka rejects whichever kind comes second. Of several Loupe workers, one is active and the others wait.
  */
 import { describeError } from '../../../base/logger.ts'
-import type { KafkaClient } from '../../../client/index.ts'
+import type { KafkaClient } from '../../../client/library.ts'
 import { KafkaError } from '../../../protocol/kafka-error.ts'
 import { HttpError } from '../../../system/http/http-error.ts'
 

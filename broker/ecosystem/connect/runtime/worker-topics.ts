@@ -2,7 +2,7 @@
 
 import { fieldsOf } from '../../../base/objects.ts'
 import { MIB } from '../../../base/units.ts'
-import type { CompactedTopicReader, KafkaClient, Producer } from '../../../client/index.ts'
+import type { CompactedTopicReader, KafkaClient, Producer } from '../../../client/library.ts'
 import { parseJsonNode } from '../../../data/json/json-node.ts'
 import type { Config } from '../settings.ts'
 import { toOffsetKey } from '../tasks/offset-json.ts'

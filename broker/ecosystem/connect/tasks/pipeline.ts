@@ -1,6 +1,6 @@
 /** The converters and transforms of a connector. */
 
-import type { BatchRecord } from '../../../client/index.ts'
+import type { BatchRecord } from '../../../client/library.ts'
 import { detectWindowFormat } from '../../../data/serde/formats/windowed-key.ts'
 import { ConnectError, DataError } from '../../../data/serde/model/data-error.ts'
 import { type Data, NULL_DATA } from '../../../data/serde/model/schema.ts'

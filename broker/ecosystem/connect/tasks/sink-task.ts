@@ -2,7 +2,7 @@
 
 import { partitionKey } from '../../../base/partition-key.ts'
 import { isKafkaError } from '../../../client/failures.ts'
-import type { Consumer, TopicPartition } from '../../../client/index.ts'
+import type { Consumer, TopicPartition } from '../../../client/library.ts'
 import type { KafkaError } from '../../../protocol/kafka-error.ts'
 import { beforeRecords } from '../errors.ts'
 import type { RecordOrigin, SinkPlugin, SinkRecord, SinkTask } from '../plugin.ts'

@@ -4,7 +4,7 @@ import {
   BatchSendError,
   type Producer,
   type TransactionalProducer,
-} from '../../../client/index.ts'
+} from '../../../client/library.ts'
 import { parseJsonNode } from '../../../data/json/json-node.ts'
 import { ConnectError } from '../../../data/serde/model/data-error.ts'
 import type { EncodedRecords, OffsetFields, SourceBatch, SourcePlugin, SourceTarget } from '../plugin.ts'

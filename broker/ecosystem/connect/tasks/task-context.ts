@@ -2,7 +2,7 @@
 
 import { describeError } from '../../../base/logger.ts'
 import { fieldsOf } from '../../../base/objects.ts'
-import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
+import { fromJavaProperties, type KafkaClient } from '../../../client/library.ts'
 import { quoteForeign } from '../../../data/text/quoted-text.ts'
 import { KafkaError } from '../../../protocol/kafka-error.ts'
 import { ConfigError, RetriableError, UnsupportedError } from '../errors.ts'

@@ -1,6 +1,6 @@
 /** Describes a persistent query for its page. */
 
-import { partitionForKey } from '../../../client/index.ts'
+import { partitionForKey } from '../../../client/library.ts'
 import { type PlainCaveat } from '../../../model/caveat.ts'
 import { fromLatin1, readKey, toId } from '../../streams/index.ts'
 import type { PersistentQuery } from '../engine/index.ts'

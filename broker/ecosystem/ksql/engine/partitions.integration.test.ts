@@ -1,7 +1,7 @@
 /** A TestDriver has one partition, so only a cluster shows whether the planner brings equal keys together. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '../../../base/random.ts'
-import { KafkaClient } from '../../../client/index.ts'
+import { KafkaClient } from '../../../client/library.ts'
 import { createClientRuntime, type RunningCluster, systemRuntime } from '../../../index.ts'
 import { createNodeDisk } from '../../../system/runtime/node-disk.ts'
 import { pickSeed } from '../../../testing/case-counts.ts'

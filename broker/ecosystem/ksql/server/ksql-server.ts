@@ -7,7 +7,7 @@ import { AssertionError } from '../../../base/assert.ts'
 import type { Logger } from '../../../base/logger.ts'
 import type { Runtime } from '../../../base/runtime.ts'
 import { MIB } from '../../../base/units.ts'
-import type { KafkaClient } from '../../../client/index.ts'
+import type { KafkaClient } from '../../../client/library.ts'
 import { ServiceClient } from '../../../system/http/service-client.ts'
 import { refuseCapturedTarget } from '../engine/captured-source.ts'
 import {

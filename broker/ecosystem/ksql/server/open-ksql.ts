@@ -2,7 +2,7 @@
 import { describeError } from '../../../base/logger.ts'
 import type { Runtime } from '../../../base/runtime.ts'
 import { MIB } from '../../../base/units.ts'
-import { KafkaClient } from '../../../client/index.ts'
+import { KafkaClient } from '../../../client/library.ts'
 import type { HttpRoute } from '../../../system/http/http-routes.ts'
 import { openHttpServer } from '../../../system/http/http-server.ts'
 import type { OpenService, ServiceContext } from '../../service.ts'

@@ -1,5 +1,5 @@
 /** The embedded formats of v2, which a content type or a consumer chooses. */
-import type { ConsumerRecord } from '../../../client/index.ts'
+import type { ConsumerRecord } from '../../../client/library.ts'
 import { PayloadError } from '../../../data/payload-error.ts'
 import { readUtf8 } from '../../../data/serde/values/utf8-text.ts'
 import { ProxyError } from '../proxy-error.ts'

@@ -10,7 +10,7 @@ import {
   type RebalanceListener,
   type TopicPartition,
   type TransactionalGroup,
-} from '../../../client/index.ts'
+} from '../../../client/library.ts'
 import { KafkaError } from '../../../protocol/kafka-error.ts'
 import { decodeMetadata } from '../order/offset-metadata.ts'
 import { TaskClock } from '../order/task-clock.ts'

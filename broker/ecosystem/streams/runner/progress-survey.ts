@@ -2,7 +2,7 @@
 
 import { describeError } from '../../../base/logger.ts'
 import { partitionKey } from '../../../base/partition-key.ts'
-import type { TopicPartition } from '../../../client/index.ts'
+import type { TopicPartition } from '../../../client/library.ts'
 import { Arrivals } from '../order/arrivals.ts'
 import { type Bound, NEVER, raise, tighten } from '../order/bounds.ts'
 import { addToHistory } from '../order/history.ts'

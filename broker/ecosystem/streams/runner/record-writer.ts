@@ -5,7 +5,7 @@ import type {
   Producer,
   SentBatch,
   TransactionalProducer,
-} from '../../../client/index.ts'
+} from '../../../client/library.ts'
 import { withOrderHeader } from '../order/order-header.ts'
 import type { TopicOutput, TopicRef } from '../task/task-context.ts'
 import type { RunContext } from './runner-types.ts'

@@ -4,7 +4,7 @@
  */
 import { DiskError } from '../../../base/disk.ts'
 import { clampInt64 } from '../../../base/int64.ts'
-import type { TopicPartition } from '../../../client/index.ts'
+import type { TopicPartition } from '../../../client/library.ts'
 import { StateStore, type StoreSpec } from '../state/state-store.ts'
 import { NO_HEADERS } from '../task/input-record.ts'
 import { type CheckpointHeader, readCheckpoint, writeCheckpoint } from './checkpoint.ts'

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
-import { KafkaClient } from '../../../client/index.ts'
+import { KafkaClient } from '../../../client/library.ts'
 import { createClientRuntime, type RunningCluster, systemRuntime } from '../../../index.ts'
 import { createNodeDisk } from '../../../system/runtime/node-disk.ts'
 import { startTestCluster } from '../../../testing/start-test-cluster.ts'

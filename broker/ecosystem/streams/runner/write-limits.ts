@@ -1,7 +1,7 @@
 /** What a broker refuses. A refused record would abort its whole transaction, again after each restart, so tasks check first. */
 
 import type { Clock } from '../../../base/clock.ts'
-import type { KafkaClient } from '../../../client/index.ts'
+import type { KafkaClient } from '../../../client/library.ts'
 import { encodeBatch } from '../../../protocol/record-batch-records.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { WrittenRecord } from '../task/task-context.ts'

@@ -1,7 +1,7 @@
 import { assert } from '../../../base/assert.ts'
 import { describeError } from '../../../base/logger.ts'
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import type { KafkaClient } from '../../../client/index.ts'
+import type { KafkaClient } from '../../../client/library.ts'
 import type { RegistryClient } from '../../../client/registry/registry-client.ts'
 import { type Assignment, MAX_LISTED_REQUESTS } from '../../../model/applications/application.ts'
 import type { ApplicationLab, Clients } from '../../../model/applications/application-lab.ts'

@@ -5,7 +5,7 @@ import { countOf } from '../../../base/count-of.ts'
 import { describeError } from '../../../base/logger.ts'
 import { SECOND_MS } from '../../../base/units.ts'
 import { throwFirstError } from '../../../client/failures.ts'
-import type { KafkaClient } from '../../../client/index.ts'
+import type { KafkaClient } from '../../../client/library.ts'
 import {
   AUDIT_OUTCOMES,
   type AuditOutcome,

@@ -1,7 +1,7 @@
 /** "Does it survive?": causes one fault after another, and audits the records of the application after each. */
 import { delay } from '../../../base/clock.ts'
 import { MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import type { KafkaClient } from '../../../client/index.ts'
+import type { KafkaClient } from '../../../client/library.ts'
 import {
   FaultError,
   type NewFaultRule,

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { MIB } from '../../../base/units.ts'
-import type { KafkaClient } from '../../../client/index.ts'
+import type { KafkaClient } from '../../../client/library.ts'
 import { type RegistryClient, subjectPath } from '../../../client/registry/registry-client.ts'
 import { splitBatches } from '../../../protocol/record-batch.ts'
 import { decodeRecords } from '../../../protocol/record-batch-records.ts'

@@ -1,6 +1,6 @@
 import type { LocalCluster } from '#broker'
 import { waitUntil } from '#broker/base/wait-until'
-import type { KafkaClient } from '#broker/client/index'
+import type { KafkaClient } from '#broker/client/library'
 import { metadata } from '#broker/protocol/generated/metadata'
 import { systemClock } from '#broker/system/runtime/system-clock'
 import { AppError } from '#contract/errors'

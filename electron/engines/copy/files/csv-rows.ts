@@ -1,8 +1,8 @@
 /** Splits CSV of any size into rows. The layout and the types of the columns come from the beginning of the file. */
 import { AppError } from '#contract/errors'
 import { filledWidth, readTable, SEPARATORS, splitRows, type TableRow } from '#logic/files/text-table'
+import { type TableChoices, TableColumns } from './columns/table-columns.ts'
 import type { FileRow } from './file-rows.ts'
-import { type TableChoices, TableColumns } from './table-columns.ts'
 import { checkRowLength, type TextReader } from './text-reader.ts'
 
 export class CsvReader {

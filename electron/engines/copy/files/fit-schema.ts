@@ -8,9 +8,9 @@ import { isJson } from '#broker/data/serde/text-decoder'
 import { quoteValue } from '#broker/data/text/quoted-text'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
 import { tryEncodeText } from '../../write/encode-text.ts'
-import { isBase64, listReadings } from './column-types.ts'
+import { isBase64, listReadings } from './columns/column-types.ts'
+import { nestColumns } from './columns/nest-columns.ts'
 import { type Cell, toCellJson } from './file-rows.ts'
-import { nestColumns } from './nest-columns.ts'
 
 /** Maximum number of other readings that are tried for the values of one record. */
 const MAX_READINGS = 1_000

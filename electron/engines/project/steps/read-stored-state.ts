@@ -2,7 +2,7 @@
 import type { LocalCluster } from '#broker'
 import { getDynamicConfigs } from '#broker/client/admin/configs-admin'
 import { throwFirstError } from '#broker/client/failures'
-import type { KafkaClient } from '#broker/client/index'
+import type { KafkaClient } from '#broker/client/library'
 import { metadata } from '#broker/protocol/generated/metadata'
 import { nameEntity, nameResource, type StoredState } from './step.ts'
 

@@ -7,7 +7,7 @@ import { createClientRuntime, internalAccessOf, KafkaError, type LocalCluster } 
 import { assertNever } from '#broker/base/assert'
 import { waitUntil } from '#broker/base/wait-until'
 import { throwFirstError } from '#broker/client/failures'
-import { KafkaClient } from '#broker/client/index'
+import { KafkaClient } from '#broker/client/library'
 import { systemClock } from '#broker/system/runtime/system-clock'
 import { AppError } from '#contract/errors'
 import { waitForMetadata } from '../../cluster/view/wait-for-metadata.ts'

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import { fieldsOf } from '../../../../base/objects.ts'
-import type { CompactedTopicReader } from '../../../../client/index.ts'
+import type { CompactedTopicReader } from '../../../../client/library.ts'
 import type { SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { REQUEST_PREFIX } from './snapshot-requests.ts'

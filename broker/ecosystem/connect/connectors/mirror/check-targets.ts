@@ -4,7 +4,7 @@
  */
 import pMap from 'p-map'
 import { countOf } from '../../../../base/count-of.ts'
-import type { ClusterMetadata, ConfigDescription, TopicPartition } from '../../../../client/index.ts'
+import type { ClusterMetadata, ConfigDescription, TopicPartition } from '../../../../client/library.ts'
 import { keepsLess, readRetention } from '../../../../model/topic-retention.ts'
 import { Settings } from '../../settings.ts'
 import type { CheckedSides } from './checked-sides.ts'

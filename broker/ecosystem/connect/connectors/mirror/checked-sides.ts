@@ -7,7 +7,7 @@ import {
   type PartitionRange,
   pollRanges,
   type TopicPartition,
-} from '../../../../client/index.ts'
+} from '../../../../client/library.ts'
 import type { RecordView } from '../../../../protocol/record.ts'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../../../protocol/special-timestamps.ts'
 import type { Config } from '../../settings.ts'

@@ -2,7 +2,7 @@
 
 import { clampInt64 } from '../../../../base/int64.ts'
 import { MINUTE_MS } from '../../../../base/units.ts'
-import type { CompactedTopicReader } from '../../../../client/index.ts'
+import type { CompactedTopicReader } from '../../../../client/library.ts'
 import { toCheckpointKey } from './group-offset-writer.ts'
 import { type Checkpoint, decodeOffsetSync } from './mirror-records.ts'
 import { createSchedule, readIntervalMs } from './mirror-settings.ts'

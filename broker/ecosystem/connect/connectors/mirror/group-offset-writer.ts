@@ -4,7 +4,7 @@
  * source skips nothing after a fail-over.
  */
 import { describeError } from '../../../../base/logger.ts'
-import type { TopicPartition } from '../../../../client/index.ts'
+import type { TopicPartition } from '../../../../client/library.ts'
 import type { Checkpoint } from './mirror-records.ts'
 import type { Mirror } from './mirror-sides.ts'
 

@@ -5,7 +5,7 @@
  */
 import { describeError } from '../../../../base/logger.ts'
 import { MIB, MINUTE_MS } from '../../../../base/units.ts'
-import type { CompactedTopicReader, Producer, TopicMetadata } from '../../../../client/index.ts'
+import type { CompactedTopicReader, Producer, TopicMetadata } from '../../../../client/library.ts'
 import { ConfigError } from '../../errors.ts'
 import type { Config } from '../../settings.ts'
 import { isRetriable } from '../../tasks/task-context.ts'

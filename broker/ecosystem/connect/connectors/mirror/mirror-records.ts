@@ -3,7 +3,7 @@
  * null for a tombstone, and for bytes that are not such a record.
  */
 import { clampInt64 } from '../../../../base/int64.ts'
-import type { TopicPartition } from '../../../../client/index.ts'
+import type { TopicPartition } from '../../../../client/library.ts'
 import { KafkaError } from '../../../../protocol/kafka-error.ts'
 import { Reader } from '../../../../protocol/reader.ts'
 import { RecordCursor, varintSize, writeVarint } from '../../../../protocol/record.ts'

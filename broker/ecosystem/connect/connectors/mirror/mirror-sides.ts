@@ -9,7 +9,7 @@ import {
   type KafkaClient,
   type MappedProperties,
   type TopicPartition,
-} from '../../../../client/index.ts'
+} from '../../../../client/library.ts'
 import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext, SourceTarget } from '../../plugin.ts'

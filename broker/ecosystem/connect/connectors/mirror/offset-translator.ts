@@ -7,7 +7,7 @@
  */
 
 import { partitionKey } from '../../../../base/partition-key.ts'
-import type { TopicPartition } from '../../../../client/index.ts'
+import type { TopicPartition } from '../../../../client/library.ts'
 import type { OffsetRun, OffsetSync } from './mirror-records.ts'
 
 /** A run takes about 60 bytes. Beyond this limit, old offsets are translated less exactly. */

@@ -12,7 +12,7 @@ import {
   RecordReader,
   type TopicPartition,
   TopicReplacedError,
-} from '../../../../client/index.ts'
+} from '../../../../client/library.ts'
 import { RecordPacker } from '../../../../client/producer/record-packer.ts'
 import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import type { RecordView } from '../../../../protocol/record.ts'

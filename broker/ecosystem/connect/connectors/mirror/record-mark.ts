@@ -3,7 +3,7 @@
  * the last copied record, because a cluster that is restored from a backup uses the same epochs a second time.
  */
 
-import { murmur2 } from '../../../../client/index.ts'
+import { murmur2 } from '../../../../client/library.ts'
 import { FetchedBatches } from '../../../../client/records/fetched-batches.ts'
 import { KafkaError } from '../../../../protocol/kafka-error.ts'
 import { splitLogEntries } from '../../../../protocol/legacy-messages.ts'

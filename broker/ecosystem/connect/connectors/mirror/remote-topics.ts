@@ -5,7 +5,7 @@ import type {
   ConfigChange,
   ConfigDescription,
   TopicMetadata,
-} from '../../../../client/index.ts'
+} from '../../../../client/library.ts'
 import { toLimit } from '../../../../model/topic-retention.ts'
 import { KafkaError } from '../../../../protocol/kafka-error.ts'
 import { createFilter } from './mirror-names.ts'

@@ -1,6 +1,6 @@
 /** The rules for schema ids, which a mirror copies as they are. The app and `loupe mirror` apply them to a sample. */
 import { describeError } from '../../../../base/logger.ts'
-import type { TopicPartition } from '../../../../client/index.ts'
+import type { TopicPartition } from '../../../../client/library.ts'
 import { compareSchemaId } from '../../../../client/registry/compare-schema-id.ts'
 import type { RegistryClient } from '../../../../client/registry/registry-client.ts'
 import { listTopicSubjects } from '../../../../client/registry/subject-name.ts'

@@ -10,7 +10,7 @@ import {
   murmur2,
   type TopicMetadata,
   type TopicPartition,
-} from '../../../../client/index.ts'
+} from '../../../../client/library.ts'
 import { ConnectError } from '../../../../data/serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
 import type { SourceContext, SourcePlugin } from '../../plugin.ts'

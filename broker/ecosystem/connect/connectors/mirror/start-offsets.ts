@@ -1,7 +1,7 @@
 /** Decides where the copy of a partition continues, and reports what has happened to it since the last record. */
 
 import pMap from 'p-map'
-import type { TopicPartition } from '../../../../client/index.ts'
+import type { TopicPartition } from '../../../../client/library.ts'
 import { MIRROR_GAP_PHRASES as GAP } from '../../../../model/fixed-phrases.ts'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../../../protocol/special-timestamps.ts'
 import type { OffsetFields } from '../../plugin.ts'

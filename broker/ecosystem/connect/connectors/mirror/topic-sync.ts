@@ -1,6 +1,6 @@
 /** Keeps the configs and ACLs of copied topics like those of their sources. A failure is only a warning. */
 import { describeError } from '../../../../base/logger.ts'
-import type { ConfigChange } from '../../../../client/index.ts'
+import type { ConfigChange } from '../../../../client/library.ts'
 import { KafkaError } from '../../../../protocol/kafka-error.ts'
 import {
   type Acl,

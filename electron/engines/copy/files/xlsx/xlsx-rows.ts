@@ -1,8 +1,8 @@
 /** Reads one sheet of an .xlsx workbook as a table. */
 import { AppError, refusal } from '#contract/errors'
+import { type SheetRow, type TableChoices, TableColumns } from '../columns/table-columns.ts'
 import type { FileRows } from '../file-rows.ts'
 import { type InputFile, toDamageError } from '../input-file.ts'
-import { type SheetRow, type TableChoices, TableColumns } from '../table-columns.ts'
 import { SheetParser } from './sheet-parser.ts'
 import { readWorkbook, type Workbook } from './workbook.ts'
 import { openWorkbookArchive, type WorkbookArchive } from './workbook-archive.ts'

@@ -2,7 +2,7 @@
 import type { Acl } from '#contract/services/acls'
 import type { ClusterChange } from '#contract/services/changes'
 import { expandRole } from '#contract/services/roles'
-import type { OwnPrincipal } from '../../engines/cluster/rights/own-principal.ts'
+import type { OwnPrincipal } from '../cluster/rights/own-principal.ts'
 import type { ClusterState } from './cluster-state.ts'
 
 export interface Lockout {

@@ -3,9 +3,9 @@
  * leaves out an empty key and empty headers. Such a field either becomes its part of the record, or is named in a note.
  */
 import type { ColumnMapping, FileSource } from '#contract/services/copy'
-import type { FileRow } from './file-rows.ts'
-import { detectColumns, findDroppedColumns, findExportParts } from './row-record.ts'
-import type { Tool } from './tool-exports.ts'
+import type { FileRow } from '../file-rows.ts'
+import { detectColumns, findDroppedColumns, findExportParts } from '../row-record.ts'
+import type { Tool } from '../tool-exports.ts'
 
 /** Maximum number of columns in a message. */
 export const MAX_NAMED_COLUMNS = 20

@@ -8,8 +8,8 @@ import { findRoleProblem } from '#contract/services/roles'
 import { TopicName } from '#contract/values'
 import { replaceSecrets } from '#logic/connect/connector-secrets'
 import { lineNumberAt } from '#logic/files/text-file'
-import type { OwnerFacts } from '../../engines/cluster/owners/owners.ts'
-import { parseSqlObject } from '../../engines/cluster/streaming/sql-objects.ts'
+import type { OwnerFacts } from '../cluster/owners/owners.ts'
+import { parseSqlObject } from '../cluster/streaming/sql-objects.ts'
 import {
   type ConnectorState,
   createEmptyState,

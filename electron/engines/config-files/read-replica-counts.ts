@@ -2,8 +2,8 @@
 import { type KafkaClient, KafkaError } from '#broker'
 import { formatNames } from '#broker/data/text/format-names'
 import type { TopicSummary } from '#contract/services/topics'
-import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
-import { withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { isRefusal } from '../cluster/rights/refusals.ts'
+import { withAppErrors } from '../cluster/view/cluster-access.ts'
 import type { TopicState } from './cluster-state.ts'
 
 type ReplicaCounts = Pick<TopicState, 'replicationFactor' | 'minReplicationFactor'>

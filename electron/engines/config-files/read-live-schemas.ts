@@ -10,9 +10,9 @@ import { formatNames } from '#broker/data/text/format-names'
 import { nullIfNotFound } from '#broker/system/http/service-error'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { describeLeftSettings } from '../../engines/decode/left-settings.ts'
-import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
+import { describeLeftSettings } from '../decode/left-settings.ts'
+import type { RegistryReader } from '../decode/registry-reader.ts'
 import { type ReferencedVersion, type SchemaState, toVersionName } from './cluster-state.ts'
 
 interface SchemaSelection {

@@ -7,8 +7,8 @@ import type { EntityQuotas } from '#contract/services/quotas'
 import type { RoleDefinition } from '#contract/services/roles'
 import type { CompatibilityLevel, SchemaType } from '#contract/services/schemas'
 import type { ScramMechanism } from '#contract/services/users'
-import { findOwnerByName } from '../../engines/cluster/owners/owners.ts'
-import type { SqlObject } from '../../engines/cluster/streaming/sql-objects.ts'
+import { findOwnerByName } from '../cluster/owners/owners.ts'
+import type { SqlObject } from '../cluster/streaming/sql-objects.ts'
 
 /** Null leaves a value as it is, or to the default of the brokers. */
 export interface TopicState {

@@ -13,8 +13,8 @@ import { type WholeSchema, withoutInheriting } from '#broker/client/registry/who
 import { nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import type { SchemaReference } from '#contract/services/schemas'
-import type { RegistryReader } from '../../../engines/decode/registry-reader.ts'
 import { inParallel } from '../../../runtime/in-parallel.ts'
+import type { RegistryReader } from '../../decode/registry-reader.ts'
 import { type LiveCluster, openRegistry } from '../read-live-state.ts'
 import type { Sides } from './read-both.ts'
 

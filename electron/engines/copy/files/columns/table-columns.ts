@@ -12,11 +12,11 @@ import {
   normalizeColumnName,
   type TableRow,
 } from '#logic/files/text-table'
+import { type Cell, type FileRow, INVALID_TEXT_PROBLEM } from '../file-rows.ts'
+import { detectColumns } from '../row-record.ts'
 import { isTypedText } from './cell-type.ts'
 import { type ColumnReading, chooseReading } from './column-reading.ts'
 import { ColumnSums } from './column-sums.ts'
-import { type Cell, type FileRow, INVALID_TEXT_PROBLEM } from './file-rows.ts'
-import { detectColumns } from './row-record.ts'
 
 /** The mark in these numbers can be decimal or separate thousands. */
 const AMBIGUOUS_NUMBER = /^-?[1-9]\d{0,2}([.,])\d{3}$/

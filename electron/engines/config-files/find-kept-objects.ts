@@ -2,8 +2,8 @@
 import { incomplete } from '#contract/caveat'
 import type { ClusterChange } from '#contract/services/changes'
 import { splitConnectUrls } from '#contract/services/connections'
-import { findTopicOwner, formatOwner, type OwnerFacts } from '../../engines/cluster/owners/owners.ts'
-import { readOwnerFacts } from '../../engines/cluster/owners/read-owner-facts.ts'
+import { findTopicOwner, formatOwner, type OwnerFacts } from '../cluster/owners/owners.ts'
+import { readOwnerFacts } from '../cluster/owners/read-owner-facts.ts'
 import { hasSqlCommandTopic, type LiveCluster } from './read-live-state.ts'
 
 /** A connector or query that the same changes delete owns nothing. With a gap, nothing may be pruned. */

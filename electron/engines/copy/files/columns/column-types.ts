@@ -2,7 +2,7 @@
 import { isJson } from '#broker/data/serde/text-decoder'
 import type { ColumnType } from '#contract/services/copy'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
-import { type Cell, type FileRow, type GoodRow, toJsonObject } from './file-rows.ts'
+import { type Cell, type FileRow, type GoodRow, toJsonObject } from '../file-rows.ts'
 
 type FilledCell = NonNullable<Cell>
 

@@ -8,7 +8,7 @@ import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/services/config-f
 import { QuotaName } from '#contract/services/quotas'
 import { expandRole, formatRole } from '#contract/services/roles'
 import { describeRecipient, maskSecrets } from '#logic/connect/connector-secrets'
-import { normalize } from '../../engines/cluster/view/config-values.ts'
+import { normalize } from '../cluster/view/config-values.ts'
 import {
   type ClusterState,
   type ConnectorState,
