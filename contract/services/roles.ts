@@ -12,6 +12,12 @@ import {
   toKafkaCliName,
 } from './acls.ts'
 
+/** The topic in which a cluster stores its roles. */
+export const ROLE_TOPIC = '_loupe-roles'
+
+/** The message for a connection that cannot read the roles. */
+export const ROLES_DENIED = `The roles cannot be read. The connection needs the Read permission on the topic ${ROLE_TOPIC}.`
+
 /** A role and the list of its ACLs must fit into one record. */
 export const MAX_ROLE_ACLS = 2_000
 

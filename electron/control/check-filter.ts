@@ -3,7 +3,8 @@
  * what it has understood. A test sees only an empty result, and could pass wrongly.
  */
 import { AppError } from '#contract/errors'
-import { alternativesOf, type Comparison } from '#logic/filter/condition'
+import type { Comparison } from '#contract/types/condition'
+import { alternativesOf } from '#logic/filter/condition'
 import { parseExpression } from '#logic/filter/parse-expression'
 
 const OPERATORS = '=, !=, >, >=, <, <=, ~, contains, exists, missing and in (…)'

@@ -3,6 +3,7 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
+import packageJson from '../../package.json' with { type: 'json' }
 
 /**
  * One import. `to` is a file path in the repository, `node:NAME` for a built-in module, or `package:NAME` for an npm
@@ -60,11 +61,17 @@ export function resolveSpecifier(from: string, specifier: string): string {
   if (pathWithoutQuery.startsWith('node:')) return pathWithoutQuery
   if (pathWithoutQuery.startsWith('.'))
     return withExtension(path.posix.join(path.posix.dirname(from), pathWithoutQuery))
-  if (pathWithoutQuery === '#contract' || pathWithoutQuery === '#broker')
-    return `${pathWithoutQuery.slice(1)}/index.ts`
-  if (pathWithoutQuery.startsWith('#')) return withExtension(pathWithoutQuery.slice(1))
+  if (pathWithoutQuery.startsWith('#')) return resolveAlias(pathWithoutQuery)
   const pathSegments = pathWithoutQuery.split('/')
   return `package:${pathWithoutQuery.startsWith('@') ? pathSegments.slice(0, 2).join('/') : pathSegments[0]}`
+}
+
+/** Follows the `imports` of package.json. */
+function resolveAlias(specifier: string): string {
+  const aliases: Readonly<Record<string, string>> = packageJson.imports
+  const [prefix, ...rest] = specifier.split('/')
+  const target = aliases[specifier] ?? aliases[`${prefix}/*`]?.replace('*', rest.join('/'))
+  return path.posix.normalize(target ?? specifier)
 }
 
 function withExtension(file: string): string {

@@ -9,10 +9,10 @@ import {
   formatBindings,
   formatPermissions,
   formatRole,
+  ROLES_DENIED,
   type Role,
   type RoleDefinition,
 } from '#contract/services/roles'
-import { ROLES_DENIED } from '../../engines/change/role-topic.ts'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'

@@ -3,17 +3,14 @@
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import { AppError } from '#contract/errors'
-import { Role } from '#contract/services/roles'
+import { ROLE_TOPIC, Role } from '#contract/services/roles'
 import { isRefusal } from '../cluster/rights/refusals.ts'
 import { toOperations } from '../cluster/rights/rights.ts'
 import type { ChangeContext } from './change-handler.ts'
 import { createTopics } from './create-topic.ts'
 
-export const ROLE_TOPIC = '_loupe-roles'
 const MAX_REPLICAS = 3
 export const MAX_ROLES = 1_000
-
-export const ROLES_DENIED = `The roles cannot be read. The connection needs the Read permission on the topic ${ROLE_TOPIC}.`
 
 /** The key of a record is the name. */
 const StoredRole = Role.omit({ name: true }).extend({ version: z.literal(1) })

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import type { Condition } from '#contract/types/condition'
 import { listUnprovenTargets } from '../records/unknown-fields.ts'
-import { type Condition, conditionText, parseCondition, textCondition, toRecordFilter } from './condition.ts'
+import { conditionText, parseCondition, textCondition, toRecordFilter } from './condition.ts'
 
 const fieldTarget = (...path: string[]) => ({ type: 'field', path }) as const
 

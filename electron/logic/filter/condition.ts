@@ -7,8 +7,8 @@
  * staff-40`, `~ staff-\d+`.
  */
 
-import { z } from 'zod'
 import { ANY_CHILD } from '#broker/data/paths/value-view'
+import { type Comparison, type Condition, MAX_VALUE_LENGTH } from '#contract/types/condition'
 import {
   createSearchFilter,
   FilterOperator,
@@ -21,28 +21,6 @@ import { type ComparedTimeContext, findStartText, isWholeDay, parseComparedTime 
 import { ORDERING_OPERATORS } from './field-path.ts'
 import { parseTime } from './parse-time.ts'
 import { parseDay, parseTimeValue } from './time-value.ts'
-
-/** Maximum number of characters of a value or a search text. */
-export const MAX_VALUE_LENGTH = 10_000
-
-const Comparison = z.object({
-  target: FilterTarget,
-  operator: FilterOperator,
-  /** The value as the user entered it, but see `pinTime`. A time such as `2 h ago` is converted when the scan starts. */
-  value: z.string().max(MAX_VALUE_LENGTH),
-  isNegated: z.boolean(),
-  /** See `RecordFilter` for these two. */
-  isText: z.boolean().optional(),
-  typedText: z.string().max(MAX_VALUE_LENGTH).optional(),
-})
-/** Compares one part of a record with a value. */
-export type Comparison = z.infer<typeof Comparison>
-
-/** One chip of the filter field: a comparison, and the alternatives of which a record can satisfy any instead. */
-export const Condition = Comparison.extend({
-  or: z.array(Comparison).max(MAX_FILTER_ALTERNATIVES).optional(),
-})
-export type Condition = z.infer<typeof Condition>
 
 type Operation = Pick<Condition, 'operator' | 'isNegated'>
 

@@ -2,16 +2,10 @@
  * Parses conditions that are joined with `and`, `or` and parentheses. The filter field shows one chip per condition and
  * requires all of them, so the result is a list of conditions, each with its alternatives (conjunctive normal form).
  */
+
+import { type Comparison, type Condition, MAX_VALUE_LENGTH } from '#contract/types/condition'
 import { MAX_FILTER_ALTERNATIVES } from '#contract/types/record-filter'
-import {
-  type Comparison,
-  type Condition,
-  isComplete,
-  MAX_VALUE_LENGTH,
-  parseCondition,
-  parseValue,
-  textCondition,
-} from './condition.ts'
+import { isComplete, parseCondition, parseValue, textCondition } from './condition.ts'
 
 /** Maximum number of conditions that one expression may expand to. */
 const MAX_CLAUSES = 16

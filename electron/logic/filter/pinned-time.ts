@@ -3,8 +3,8 @@
  * such as `yesterday` and `2 h ago` stay relative.
  */
 import { openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
-import type { Range } from '../records/range.ts'
-import { type Comparison, type Condition, comparesTimes } from './condition.ts'
+import type { Comparison, Condition, Range } from '#contract/types/condition'
+import { comparesTimes } from './condition.ts'
 
 const WALL_CLOCK = /^(\d{4}-\d\d-\d\d)(?:[ T](\d{1,2}:\d\d(?::\d\d)?)(?:\.\d+)?)?$/
 

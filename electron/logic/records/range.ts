@@ -3,19 +3,12 @@
  * `group order-fulfilment`.
  */
 
-import { z } from 'zod'
 import { plural } from '#broker/data/text/format-number'
 import { readWholeNumber } from '#broker/data/text/read-amount'
 import type { ScanEnd, ScanRange, SeekPosition } from '#contract/services/messages'
+import { type Range, WHOLE_LOG } from '#contract/types/condition'
 import type { Int64 } from '#contract/values'
 import { parseEndTime, parsePastTime, type TimeContext } from '../filter/parse-time.ts'
-
-/** An empty `from` means the beginning of the log, and an empty `to` its end. */
-export const Range = z.object({ from: z.string().max(1_100), to: z.string().max(100) })
-export type Range = z.infer<typeof Range>
-
-/** All records. */
-export const WHOLE_LOG: Range = { from: '', to: '' }
 
 /** A range with a name. */
 export interface RangePreset extends Range {

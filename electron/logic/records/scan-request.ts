@@ -2,11 +2,12 @@
 
 import { type TopicsScan } from '#contract/services/messages'
 import { isFiltered, MAX_CONDITIONS, type MessagesView } from '#contract/services/views'
+import type { Condition } from '#contract/types/condition'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { SEARCH_BUDGET } from '#contract/types/search-plan'
 import type { ConnectionId } from '#contract/values'
-import { type Condition, toRecordFilters } from '../filter/condition.ts'
+import { toRecordFilters } from '../filter/condition.ts'
 import { parsePartitions } from './partition-text.ts'
 import { parseEnd, parseStart, withLogEnd } from './range.ts'
 

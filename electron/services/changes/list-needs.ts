@@ -1,8 +1,8 @@
 /** The permissions that a change needs. The brokers check new topics and configs with `validateOnly` instead. */
 import { listResetPermissions } from '#contract/services/access'
 import type { ClusterChange } from '#contract/services/changes'
+import { ROLE_TOPIC } from '#contract/services/roles'
 import { addedBy } from '#logic/changes/reassignment'
-import { ROLE_TOPIC } from '../../engines/change/role-topic.ts'
 import type { Need } from '../../engines/cluster/rights/missing-permissions.ts'
 
 export function listNeeds(change: ClusterChange): Need[] {

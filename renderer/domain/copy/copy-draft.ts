@@ -9,9 +9,8 @@ import {
   SelectedRecord,
   TopicTarget,
 } from '#contract/services/copy'
+import { Condition, Range, WHOLE_LOG } from '#contract/types/condition'
 import { ConnectionId } from '#contract/values'
-import { Condition } from '#logic/filter/condition'
-import { Range, WHOLE_LOG } from '#logic/records/range'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { writePageState } from '../../navigation/page-state.ts'
 import { linkTo, type PageRoute } from '../../navigation/routes.ts'

@@ -6,10 +6,9 @@
 import { Search, X } from 'lucide-react'
 import { useId, useState } from 'react'
 import { flushSync } from 'react-dom'
+import type { Comparison, Condition } from '#contract/types/condition'
 import {
   alternativesOf,
-  type Comparison,
-  type Condition,
   comparisonText,
   conditionText,
   isTextSearch,

@@ -1,7 +1,8 @@
 /** Enter searches for what was typed, and a chosen suggestion finds the records that it has counted. */
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { type Condition, conditionText, toRecordFilter } from '#logic/filter/condition'
+import type { Condition } from '#contract/types/condition'
+import { conditionText, toRecordFilter } from '#logic/filter/condition'
 import { compileFieldPredicate } from '#logic/filter/field-path'
 import { parseFilterText } from '#logic/filter/parse-expression'
 import { convertCondition, pinTime } from '#logic/filter/pinned-time'

@@ -1,13 +1,11 @@
 /** Creates suggestions for the text that the user has typed into the filter field. */
 
+import { type Comparison, type Condition, MAX_VALUE_LENGTH } from '#contract/types/condition'
 import {
-  type Comparison,
-  type Condition,
   type ConditionDraft,
   conditionText,
   fieldCondition,
   isComplete,
-  MAX_VALUE_LENGTH,
   parseCondition,
   pathText,
   targetText,

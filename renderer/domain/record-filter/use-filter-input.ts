@@ -4,7 +4,8 @@
  */
 import { type KeyboardEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
-import { type Condition, conditionText, parseCondition } from '#logic/filter/condition'
+import type { Condition } from '#contract/types/condition'
+import { conditionText, parseCondition } from '#logic/filter/condition'
 import type { TimeContext } from '#logic/filter/parse-time'
 import { type FieldSamples, NO_SAMPLES } from '#logic/records/field-samples'
 import { usePageState } from '../../navigation/page-state.ts'

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type Condition, parseCondition, textCondition } from '#logic/filter/condition'
+import type { Condition } from '#contract/types/condition'
+import { parseCondition, textCondition } from '#logic/filter/condition'
 import { createHighlighter, previewStartIndex } from './highlight.ts'
 
 const highlightedTexts = (conditions: readonly Condition[], text: string, part: 'key' | 'value' = 'value') =>

@@ -1,7 +1,8 @@
 /** Finds the filter matches to highlight in record keys and values. */
 
 import type { RecordMatch } from '#contract/services/messages'
-import { alternativesOf, type Condition } from '#logic/filter/condition'
+import type { Condition } from '#contract/types/condition'
+import { alternativesOf } from '#logic/filter/condition'
 import { findMatches, type Match, toSearchSource } from '#logic/records/text-matches'
 
 /** Maximum number of highlighted matches in one text. */

@@ -1,10 +1,11 @@
 /** Converts between the form and the definition of a copy. */
 import { type CopyRule, type CopySource, type CopySpec, TopicTarget } from '#contract/services/copy'
 import type { ScanEnd, SeekPosition } from '#contract/services/messages'
+import { Condition } from '#contract/types/condition'
 import { getFormatsStorageKey, PayloadFormats } from '#contract/types/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { parseRuleTarget } from '#logic/copies/rule-target'
-import { Condition, targetText, toRecordFilters } from '#logic/filter/condition'
+import { targetText, toRecordFilters } from '#logic/filter/condition'
 import type { TimeContext } from '#logic/filter/parse-time'
 import { formatPartitions, parsePartitions } from '#logic/records/partition-text'
 import { parseEnd, parseStart } from '#logic/records/range'

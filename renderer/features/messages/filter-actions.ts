@@ -4,8 +4,8 @@
  */
 import { createContext, useContext } from 'react'
 import type { RecordPreview } from '#contract/services/messages'
+import type { Condition } from '#contract/types/condition'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
-import type { Condition } from '#logic/filter/condition'
 import { type Highlighter, NO_HIGHLIGHT } from '../../domain/records/highlight.ts'
 
 export interface FilterActions {

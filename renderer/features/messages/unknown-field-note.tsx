@@ -2,8 +2,9 @@
 
 import { useQuery } from '@tanstack/react-query'
 import type { TopicsScan } from '#contract/services/messages'
+import type { Comparison, Condition } from '#contract/types/condition'
 import type { FilterTarget } from '#contract/types/record-filter'
-import { type Comparison, type Condition, targetText, textCondition } from '#logic/filter/condition'
+import { targetText, textCondition } from '#logic/filter/condition'
 import { findNearMatch, isKeyEquality } from '#logic/records/near-matches'
 import { SEARCH_READ_LIMIT } from '#logic/records/scan-request'
 import { checkField, listUnprovenTargets, type UnknownField } from '#logic/records/unknown-fields'

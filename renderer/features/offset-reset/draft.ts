@@ -5,8 +5,9 @@ import { HOUR_MS, SECOND_MS } from '#broker/base/units'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { formatInteger } from '#broker/data/text/format-number'
 import { PartitionOffset, type ResetStrategy } from '#contract/services/offsets'
+import { Condition } from '#contract/types/condition'
 import { PartitionIndex } from '#contract/values'
-import { Condition, conditionText } from '#logic/filter/condition'
+import { conditionText } from '#logic/filter/condition'
 import {
   formatDate,
   formatDateTime,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type Condition, parseCondition, textCondition } from '#logic/filter/condition'
+import type { Condition } from '#contract/types/condition'
+import { parseCondition, textCondition } from '#logic/filter/condition'
 import { buildMatchStrategy, validateMatchConditions } from './match-strategy.ts'
 
 const context = { timeZone: 'utc', nowMs: Date.UTC(2026, 0, 2, 12) } as const

@@ -1,6 +1,7 @@
 import type { ResetStrategy } from '#contract/services/offsets'
+import type { Condition } from '#contract/types/condition'
 import type { RecordFilter } from '#contract/types/record-filter'
-import { type Condition, toRecordFilters } from '#logic/filter/condition'
+import { toRecordFilters } from '#logic/filter/condition'
 import type { TimeZone } from '../../lib/format-time.ts'
 
 /** Relative times such as `2 h ago` are resolved against this context. */

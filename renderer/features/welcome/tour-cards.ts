@@ -1,7 +1,7 @@
 import { AppWindow, Boxes, Search, Terminal, Users, Zap } from 'lucide-react'
+import type { Condition } from '#contract/types/condition'
 import { LOCAL_CONNECTION_ID as connectionId } from '#contract/values'
 import { DEMO_CLIENT_IDS, DEMO_GROUPS, LARGE_ORDER_CENTS } from '#logic/demo-shop'
-import type { Condition } from '#logic/filter/condition'
 import { linkTo, pageRoutes, routes } from '../../navigation/routes.ts'
 import {
   BrokersPreview,

@@ -4,7 +4,7 @@ import { waitUntil } from '#broker/base/wait-until'
 import { AppError } from '#contract/errors'
 import { type Acl, aclCommand, aclKey } from '#contract/services/acls'
 import type { ClusterChange } from '#contract/services/changes'
-import { findRoleProblem, formatRole, planRole } from '#contract/services/roles'
+import { findRoleProblem, formatRole, planRole, ROLES_DENIED } from '#contract/services/roles'
 import { createLockoutCheck } from '#logic/access/acl-lockout'
 import { sentOnce } from '../../../engines/change/carry-out.ts'
 import {
@@ -13,7 +13,7 @@ import {
   toPropertyState,
 } from '../../../engines/change/change-handler.ts'
 import { APPLIED } from '../../../engines/change/outcome.ts'
-import { MAX_ROLES, ROLES_DENIED, readRoles, writeRole } from '../../../engines/change/role-topic.ts'
+import { MAX_ROLES, readRoles, writeRole } from '../../../engines/change/role-topic.ts'
 import { toKafkaAcl } from '../../../engines/cluster/rights/acl-values.ts'
 import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
 import { listEarlierChanges } from '../earlier-changes.ts'

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { parseEnd, parseStart, RANGE_PRESETS, type Range, rangeLabel } from '#logic/records/range'
+import type { Range } from '#contract/types/condition'
+import { parseEnd, parseStart, RANGE_PRESETS, rangeLabel } from '#logic/records/range'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
