@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto'
 import { type KafkaClient, partitionForKey } from '#broker'
 import { DAY_MS, MIB } from '#broker/base/units'
-import { type ScanInput } from '#contract/services/messages'
+import { type ScanInput } from '#contract/kafka/messages'
 import { createSearchFilter } from '#contract/types/record-filter'
 import { SEARCH_BUDGET } from '#contract/types/search-plan'
 import { reportProgress } from './progress.ts'

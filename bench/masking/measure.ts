@@ -7,7 +7,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { isObject } from '#broker/base/objects'
 import { Masker } from '#broker/data/masking/masker'
-import { DEFAULT_SETTINGS } from '#contract/services/settings'
+import { DEFAULT_SETTINGS } from '#contract/app/settings'
 import { type PayloadSource, SOURCES } from './sources.ts'
 
 interface Field {

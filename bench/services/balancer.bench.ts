@@ -1,6 +1,6 @@
 /** Plans for 100 brokers in four racks with 200,000 replicas, without a cluster. */
 import { SeededRandom } from '#broker/base/random'
-import { BalanceRequest } from '#contract/services/balancer'
+import { BalanceRequest } from '#contract/kafka/balancer'
 import { bytesToCopy } from '#logic/changes/reassignment'
 import { planMoves } from '../../electron/services/balancer/planner/plan-moves.ts'
 import { createCluster } from '../../electron/testing/random-cluster.ts'

@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { KafkaError } from '#broker'
-import type { OffsetsResult, PlannedOffset, ResetStrategy } from '#contract/services/offsets'
+import type { OffsetsResult, PlannedOffset, ResetStrategy } from '#contract/kafka/offsets'
 import type { ConnectionId } from '#contract/values'
 import {
   callContext,

@@ -4,7 +4,7 @@ import type { ClientAccess } from '#broker'
 import { PropertyReader } from '#broker/client/properties/property-reader'
 import { readClientAccess } from '#broker/client/properties/security-properties'
 import { forgetAccessTokens, getAccessToken } from '#broker/system/http/access-token'
-import { NO_CONNECTION_SECURITY } from '#contract/services/connections'
+import { NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { buildClientAccess } from '../../electron/services/connections/client-access.ts'
 import { toClientProperties } from '../../electron/services/mirror/client-properties.ts'
 

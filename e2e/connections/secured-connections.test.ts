@@ -27,8 +27,8 @@ import {
   type ConnectionSecrets,
   type ConnectionSecurity,
   NO_CONNECTION_SECURITY,
-} from '#contract/services/connections'
-import type { ScanInput } from '#contract/services/messages'
+} from '#contract/app/connections'
+import type { ScanInput } from '#contract/kafka/messages'
 import type { TestStep } from '#contract/types/connection-checks'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { ConnectionId } from '#contract/values'

@@ -5,9 +5,9 @@ import { afterAll, assert, beforeAll, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/services/connections'
-import { ExactCopySpec } from '#contract/services/exact-copy'
-import { ScanInput } from '#contract/services/messages'
+import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'
+import { ExactCopySpec } from '#contract/kafka/exact-copy'
+import { ScanInput } from '#contract/kafka/messages'
 import { ConnectionId } from '#contract/values'
 import {
   CALL_CONTEXT,

@@ -17,11 +17,7 @@ import { runProgram } from '#broker/system/http/user-program'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import {
-  ConnectionInput,
-  type ConnectionSecurity,
-  NO_CONNECTION_SECURITY,
-} from '#contract/services/connections'
+import { ConnectionInput, type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { ConnectionId } from '#contract/values'
 import { readSettings } from '#logic/client-config/read-settings'
 import { buildClientAccess } from '../../electron/services/connections/client-access.ts'

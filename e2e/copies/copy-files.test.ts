@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { partitionForKey } from '#broker'
 import { pickSeed } from '#broker/testing/case-counts'
 import { contract } from '#contract'
-import { type CopyPlan, CopySpec, type FileTarget } from '#contract/services/copy'
+import { type CopyPlan, CopySpec, type FileTarget } from '#contract/kafka/copy'
 import { CALL_CONTEXT, readPartitions, wholeTopic } from '../../electron/testing/copy-fixture.ts'
 import { createTopic, json, numbered, openTwoClusters } from '../../electron/testing/two-clusters.ts'
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { partitionForKey } from '#broker'
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
-import type { CopyRule } from '#contract/services/copy'
+import type { CopyRule } from '#contract/kafka/copy'
 import {
   CALL_CONTEXT,
   openCopyFixture,

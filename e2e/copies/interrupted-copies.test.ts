@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import type { CopySpecInput } from '#contract/services/copy'
+import type { CopySpecInput } from '#contract/kafka/copy'
 import { CALL_CONTEXT, readPartitions } from '../../electron/testing/copy-fixture.ts'
 import { createTopic, json, numbered, openTwoClusters } from '../../electron/testing/two-clusters.ts'
 

@@ -8,7 +8,7 @@ import { pickSeed } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import type { CopyRule } from '#contract/services/copy'
+import type { CopyRule } from '#contract/kafka/copy'
 import type { ConnectionId } from '#contract/values'
 import { parseRuleTarget } from '#logic/copies/rule-target'
 import {

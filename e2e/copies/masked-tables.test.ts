@@ -18,7 +18,7 @@ import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { skipUnless } from '#broker/testing/requirements'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import type { CopyRule, CopySpecInput } from '#contract/services/copy'
+import type { CopyRule, CopySpecInput } from '#contract/kafka/copy'
 import type { ConnectionId } from '#contract/values'
 import { type CopyFixture, openCopyFixture, wholeTopic } from '../../electron/testing/copy-fixture.ts'
 

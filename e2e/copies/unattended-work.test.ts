@@ -7,7 +7,7 @@ import { createTopic, numberedRecords, readRecords } from '#broker/ecosystem/con
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { contract } from '#contract'
-import { ConnectionInput } from '#contract/services/connections'
+import { ConnectionInput } from '#contract/app/connections'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import type { App } from '../../electron/wiring/create-app.ts'

@@ -15,7 +15,7 @@ import { type HttpServer, openHttpServer } from '#broker/system/http/http-server
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import type { MetricQuery } from '#contract/services/metrics'
+import type { MetricQuery } from '#contract/kafka/metrics'
 import { ConnectionId } from '#contract/values'
 import { createFileCipher } from '../../electron/platform/headless/file-cipher.ts'
 import { Collector } from '../../electron/services/metrics/collector.ts'

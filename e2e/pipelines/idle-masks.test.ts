@@ -4,7 +4,7 @@ import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { POSTGRES_BIN, startPostgres } from '#broker/ecosystem/connect/testing/postgres-server'
 import { skipUnless } from '#broker/testing/requirements'
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 

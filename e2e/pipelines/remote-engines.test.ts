@@ -4,12 +4,8 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { basicAuthorization } from '#broker/system/http/http-client'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import {
-  ConnectionInput,
-  type ConnectionSecurity,
-  NO_CONNECTION_SECURITY,
-} from '#contract/services/connections'
-import type { KsqlEvent, RemoteEngine } from '#contract/services/ksql'
+import { ConnectionInput, type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/app/connections'
+import type { KsqlEvent, RemoteEngine } from '#contract/kafka/ksql'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { type FakeGateway, startFakeGateway } from '../../electron/testing/fake-gateway.ts'

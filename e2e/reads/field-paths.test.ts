@@ -8,7 +8,7 @@ import { RecordView } from '#broker/protocol/record'
 import '../../electron/wiring/attach-services.ts' // Vitest needs longer to load it than a test may take
 import { Masker } from '#broker/data/masking/masker'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import type { RecordPreview, WholeRecord } from '#contract/services/messages'
+import type { RecordPreview, WholeRecord } from '#contract/kafka/messages'
 import { readFieldCell } from '#logic/records/cells'
 import type { Backend } from '../../electron/cli/call.ts'
 import { openBackend } from '../../electron/cli/connection/backend.ts'

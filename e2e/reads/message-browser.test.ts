@@ -13,7 +13,7 @@ import {
   type ScanEvent,
   type ScanInput,
   VALUE_CHUNK_BYTES,
-} from '#contract/services/messages'
+} from '#contract/kafka/messages'
 import { createSearchFilter } from '#contract/types/record-filter'
 import type { ConnectionId } from '#contract/values'
 import type { Connections } from '../../electron/services/connections/connections-service.ts'

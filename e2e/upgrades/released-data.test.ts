@@ -10,7 +10,7 @@ import { type ConsumerRecord, KafkaClient, type RunningCluster, startCluster, sy
 import { silentLogger } from '#broker/base/logger'
 import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { CopySpec } from '#contract/services/copy'
+import { CopySpec } from '#contract/kafka/copy'
 import { DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/types/default-masking'
 import { ConnectionId, GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { startCluster as startFromFiles } from '../../electron/library.ts'

@@ -10,7 +10,7 @@ import {
   type DeadLetterHeaders,
   isMarked,
   MAX_SEND_BACK_RECORDS,
-} from '#contract/services/recovery'
+} from '#contract/kafka/recovery'
 import { toResetInput } from '#logic/changes/single-change'
 import { buildLatestValuesSql, buildStatisticsSql, TopicStatistics } from '#logic/sql/topic-statistics'
 import { addTopic } from '../../electron/testing/changes-fixture.ts'

@@ -5,7 +5,7 @@ import { KafkaClient, type RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import type { NewerRecordChoices } from '#contract/services/recovery'
+import type { NewerRecordChoices } from '#contract/kafka/recovery'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
 
 let cluster: RunningCluster

@@ -1,8 +1,8 @@
 /** What a running command receives. */
 
 import type { AppClient } from '#contract'
+import type { ConnectionProfile } from '#contract/app/connections'
 import { type Caveat } from '#contract/caveat'
-import type { ConnectionProfile } from '#contract/services/connections'
 import type { ConnectionId } from '#contract/values'
 import type { LocalAddress } from '../platform/local-address.ts'
 import type { CHANGE_FLAGS, DATA_DIRECTORY_FLAGS, Flags, FlagValues, FORMAT_FLAGS } from './flags.ts'

@@ -3,7 +3,7 @@
 import { describeError } from '#broker/base/logger'
 import { listMessages } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
-import type { Connector } from '#contract/services/connect'
+import type { Connector } from '#contract/kafka/connect'
 import type { ClusterContext } from './read-cluster.ts'
 
 export async function listConnectors(

@@ -2,7 +2,7 @@
 
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { OpenRequest } from '#contract/services/system'
+import type { OpenRequest } from '#contract/app/system'
 import { isLink, MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { integerFlag, switchFlag, textFlag } from '../cli/flags.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'

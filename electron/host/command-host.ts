@@ -5,8 +5,8 @@
  */
 import type { Logger } from '#broker/base/logger'
 import { type AppServices, contract } from '#contract'
+import { ConnectionProfile } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import { ConnectionProfile } from '#contract/services/connections'
 import { type HttpHost, openHttpHost } from './http-host.ts'
 
 export function openCommandHost(services: AppServices, logger: Logger): Promise<HttpHost> {

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import { replaceFileSync } from '#broker/system/files/replace-file'
 import { AppError } from '#contract/errors'
-import { PortOwner } from '#contract/services/local-cluster'
+import { PortOwner } from '#contract/kafka/local-cluster'
 
 const ADDRESS_FILE_NAME = 'local-address.json'
 const LocalAddress = z.object({

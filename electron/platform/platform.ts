@@ -1,5 +1,5 @@
 /** Operating system integration. Services use this interface instead of Electron. */
-import type { OpenRequest } from '#contract/services/system'
+import type { OpenRequest } from '#contract/app/system'
 
 /** Holds the newest request to show a link, a file or alerts, until the UI takes it. */
 export interface OpenRequests {

@@ -5,7 +5,7 @@
 import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
-import { ConnectionProfile } from '#contract/services/connections'
+import { ConnectionProfile } from '#contract/app/connections'
 import type { ConnectionId } from '#contract/values'
 import { JsonStore } from './json-store.ts'
 

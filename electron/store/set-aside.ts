@@ -6,7 +6,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { describeError, type Logger } from '#broker/base/logger'
 import { renameSync } from '#broker/system/files/held-files'
-import type { SetAsideFile } from '#contract/services/system'
+import type { SetAsideFile } from '#contract/app/system'
 
 /** Matches `NAME.unreadable-NUMBER`. */
 const SET_ASIDE_NAME = /^(.+)\.unreadable-\d+$/

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import type { MaskingRules } from '#contract/services/settings'
+import type { MaskingRules } from '#contract/app/settings'
 import {
   ADDED_FIELD_RULES,
   DEFAULT_MASKING_RULES,

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Logger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { Listeners } from '#broker/model/listeners'
-import { DEFAULT_SETTINGS, Settings } from '#contract/services/settings'
+import { DEFAULT_SETTINGS, Settings } from '#contract/app/settings'
 import {
   ADDED_FIELD_RULES,
   DEFAULT_MASKING_RULES,

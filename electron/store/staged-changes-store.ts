@@ -3,7 +3,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
 import { Listeners } from '#broker/model/listeners'
-import { ClusterChange } from '#contract/services/changes'
+import { ClusterChange } from '#contract/kafka/changes'
 import type { ConnectionId } from '#contract/values'
 import { JsonStore } from './json-store.ts'
 

@@ -1,6 +1,6 @@
 /** The settings of a local cluster on free ports, kept in memory. */
 import { NEWEST_RELEASE } from '#broker'
-import type { LocalClusterSettings } from '#contract/services/local-cluster'
+import type { LocalClusterSettings } from '#contract/kafka/local-cluster'
 import { DEFAULT_REMOTE_TIER } from '#contract/types/remote-tier'
 
 export function createClusterSettings(brokerCount: number) {

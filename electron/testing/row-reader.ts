@@ -1,7 +1,7 @@
 /** Reads a file as an import does, without a cluster. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { FileSource } from '#contract/services/copy'
+import type { FileSource } from '#contract/kafka/copy'
 import { openFileReader } from '../engines/copy/files/file-source.ts'
 
 /** Returns a function that writes a file into `folder`, and returns its rows, notes and layout. */

@@ -1,7 +1,7 @@
 /** A fake Kafka client for scan tests. It serves real record batches from simulated partitions. */
 import { KafkaError } from '#broker'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
-import type { ScanInput } from '#contract/services/messages'
+import type { ScanInput } from '#contract/kafka/messages'
 import type { ScanOptions } from '../engines/read/scan/scan.ts'
 
 export interface FakePartition {

@@ -4,7 +4,7 @@
  */
 import { app } from 'electron'
 import { fieldsOf } from '#broker/base/objects'
-import type { OpenRequest } from '#contract/services/system'
+import type { OpenRequest } from '#contract/app/system'
 import { MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { toOpenRequest } from '../flags/app-flags.ts'
 import type { OpenRequests } from '../platform/platform.ts'

@@ -1,4 +1,4 @@
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 
 /** Returns a running broker of the local cluster. */
 export function fakeLocalNode(id: number, overrides: Partial<LocalNode> = {}): LocalNode {

@@ -1,9 +1,9 @@
 /** An `AppClient` for component tests. It is derived from the contract, so a new method needs no change here. */
 import { type AppClient, contract } from '#contract'
+import { type ConnectionProfile, NO_CONNECTION_SECURITY } from '#contract/app/connections'
+import { DEFAULT_SETTINGS } from '#contract/app/settings'
 import type { CallOptions } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { type ConnectionProfile, NO_CONNECTION_SECURITY } from '#contract/services/connections'
-import { DEFAULT_SETTINGS } from '#contract/services/settings'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 
 /** The methods that a test implements, by service. */

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { z } from 'zod'
 import { silentLogger } from '#broker/base/logger'
-import { DemoService } from '#contract/services/local-cluster'
+import { DemoService } from '#contract/kafka/local-cluster'
 import { JsonStore } from '../../electron/store/json-store.ts'
 
 const DemoFile = z.object({

@@ -9,7 +9,7 @@ import { describeError } from '#broker/base/logger'
 import { SeededRandom } from '#broker/base/random'
 import { MINUTE_MS } from '#broker/base/units'
 import { AppError } from '#contract/errors'
-import type { DemoPreview, DemoService } from '#contract/services/local-cluster'
+import type { DemoPreview, DemoService } from '#contract/kafka/local-cluster'
 import {
   ADMIN_CLIENT_ID,
   type ClusterAddress,

@@ -3,7 +3,7 @@
  * same records.
  */
 import type { Random } from '#broker/base/random'
-import type { DemoPreview } from '#contract/services/local-cluster'
+import type { DemoPreview } from '#contract/kafka/local-cluster'
 import { LARGE_ORDER_CENTS } from '#logic/demo-shop'
 import type { ShopSchemaName } from './shop-schemas.ts'
 

@@ -77,7 +77,7 @@ const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
   'supervisor-uses-messages': ['broker/cluster/seed.ts', `import { x } from '../node/broker-node.ts'`],
   'ui-is-independent-of-kafka': [
     'renderer/ui/seed.tsx',
-    `import type { TopicSummary } from '#contract/services/topics'`,
+    `import type { TopicSummary } from '#contract/kafka/topics'`,
   ],
   'navigation-below-domain': [
     'renderer/navigation/seed.ts',

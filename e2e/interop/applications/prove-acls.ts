@@ -3,7 +3,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { parse, stringify } from 'yaml'
-import { toObserved } from '#contract/services/clients'
+import { toObserved } from '#contract/kafka/clients'
 import { MINUTE_MS } from '../../../broker/base/units.ts'
 import { formatPermissions } from '../../../electron/engines/config-files/format-permissions.ts'
 import { startCluster } from '../../../electron/library.ts'

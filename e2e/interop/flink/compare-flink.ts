@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { KafkaClient, systemRuntime } from '#broker'
-import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/services/connections'
+import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { ConnectionId } from '#contract/values'
 import { CALL_CONTEXT, type CopyFixture, openCopyFixture } from '../../../electron/testing/copy-fixture.ts'
 import { CheckFailure, expectEqual, expectText } from '../checks.ts'

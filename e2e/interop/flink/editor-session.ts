@@ -1,6 +1,6 @@
 /** Runs scripts through the app's services, as the editor does. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KsqlEvent, RemoteEngine } from '#contract/services/ksql'
+import type { KsqlEvent, RemoteEngine } from '#contract/kafka/ksql'
 import type { ConnectionId } from '#contract/values'
 import { CALL_CONTEXT, type CopyFixture } from '../../../electron/testing/copy-fixture.ts'
 import { CheckFailure } from '../checks.ts'

@@ -1,6 +1,6 @@
 /** Steps that create the objects of a recipe behind the page's back. */
 import fs from 'node:fs'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { Bench } from './bench.ts'
 import type { Step } from './recipe.ts'
 import { expect, SLOW } from './waits.ts'

@@ -5,7 +5,7 @@ import { expect } from '@playwright/test'
 import kafkajs, { type Admin, type KafkaConfig, type Message, type ProducerRecord } from 'kafkajs'
 import { z } from 'zod'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ConfigResourceTypes, ConfigSource } = kafkajs
 const PRODUCER_CONFIG = { createPartitioner: kafkajs.Partitioners.DefaultPartitioner }

@@ -3,7 +3,7 @@ import avro from 'avsc'
 import { SeededRandom } from '#broker/base/random'
 import { allMessages } from '#broker/data/serde/protobuf/message-indexes'
 import { parseProtoFile } from '#broker/data/serde/protobuf/parse-protobuf'
-import type { SchemaType } from '#contract/services/schemas'
+import type { SchemaType } from '#contract/kafka/schemas'
 
 export interface Item {
   readonly key: Buffer | null

@@ -1,6 +1,6 @@
 /** Applies a plan of any length, in batches. */
-import { type ChangeResult, getConfirmationText } from '#contract/services/changes'
-import type { ConfigPlan } from '#contract/services/config-files'
+import { type ChangeResult, getConfirmationText } from '#contract/kafka/changes'
+import type { ConfigPlan } from '#contract/kafka/config-files'
 import { splitIntoBatches, toReviewedChange } from '#logic/changes/change-batches'
 import type { ClusterCall } from '../call.ts'
 

@@ -3,7 +3,7 @@
 import { countOf } from '#broker/base/count-of'
 import { advice, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/services/changes'
+import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/kafka/changes'
 import { toReviewedChange } from '#logic/changes/change-batches'
 import { summarizeProblems } from '#logic/changes/change-results'
 import type { ChangeCall } from '../call.ts'

@@ -1,6 +1,6 @@
 /** `loupe groups delete --topic` */
 import { AppError } from '#contract/errors'
-import type { GroupDetail } from '#contract/services/groups'
+import type { GroupDetail } from '#contract/kafka/groups'
 import { findDeletionProblem } from '#logic/health/left-over-offsets'
 import type { ChangeCall } from '../call.ts'
 import { printRows, reportFailures } from '../terminal/output.ts'

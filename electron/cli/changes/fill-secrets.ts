@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { type ConfigPlan, fillPlaceholders } from '#contract/services/config-files'
+import { type ConfigPlan, fillPlaceholders } from '#contract/kafka/config-files'
 
 const GENERATED_PASSWORD_BYTES = 24
 

@@ -1,7 +1,7 @@
 /** Selects the differences that `loupe promote` applies, and previews them. */
 import { countOf } from '#broker/base/count-of'
 import { formatNames } from '#broker/data/text/format-names'
-import type { ClusterDifference } from '#contract/services/config-files'
+import type { ClusterDifference } from '#contract/kafka/config-files'
 import { splitIntoBatches } from '#logic/changes/change-batches'
 import type { ClusterContext } from '../read-cluster.ts'
 import type { Step } from './apply-steps.ts'

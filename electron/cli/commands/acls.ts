@@ -1,6 +1,6 @@
 /** `loupe acls` */
-import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/services/acls'
-import type { ClusterChange } from '#contract/services/changes'
+import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/kafka/acls'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall } from '../call.ts'
 import { applyChanges, previewChanges } from '../changes/confirm-plan.ts'

@@ -1,7 +1,7 @@
 /** `loupe activity` and `loupe undo` */
 import { countOf } from '#broker/base/count-of'
+import { listEntriesInEffect, MAX_ACTIVITY_ENTRIES } from '#contract/app/activity'
 import { AppError } from '#contract/errors'
-import { listEntriesInEffect, MAX_ACTIVITY_ENTRIES } from '#contract/services/activity'
 import { UsageError } from '../../flags/options.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'
 import { changeCommand, readCommand } from '../command.ts'

@@ -3,7 +3,7 @@
 import { SECOND_MS } from '#broker/base/units'
 import { ALLOWABLE_OUTCOMES, AUDIT_OUTCOMES } from '#broker/model/applications/audit'
 import { describeOffsets } from '#broker/model/applications/describe-audit'
-import { MAX_LISTED_AUDIT_RECORDS } from '#contract/services/audit'
+import { MAX_LISTED_AUDIT_RECORDS } from '#contract/kafka/audit'
 import { UsageError } from '../../flags/options.ts'
 import { readCommand } from '../command.ts'
 import { integerFlag, listFlag, parseAsUsage, parseChoice, textFlag } from '../flags.ts'

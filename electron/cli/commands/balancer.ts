@@ -12,7 +12,7 @@ import {
   FORCE_CANCEL_EFFECT,
   MAX_WAVE_REPLICAS,
   type Pace,
-} from '#contract/services/balancer'
+} from '#contract/kafka/balancer'
 import {
   bytesToCopy,
   DEFAULT_PACE,

@@ -1,5 +1,5 @@
 /** `loupe brokers` */
-import { ELECTION_CONFIRMATION_TEXT } from '#contract/services/brokers'
+import { ELECTION_CONFIRMATION_TEXT } from '#contract/kafka/brokers'
 import { UsageError } from '../../flags/options.ts'
 import { applyChanges, confirmPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { AppError } from '#contract/errors'
-import { MAX_CHECKED_FILES, type SchemaFile, type SchemaType } from '#contract/services/schemas'
+import { MAX_CHECKED_FILES, type SchemaFile, type SchemaType } from '#contract/kafka/schemas'
 import { UsageError } from '../../flags/options.ts'
 import type { ClusterCall } from '../call.ts'
 import { describeCheck, guessSchemaType } from '../read-cluster.ts'

@@ -4,7 +4,7 @@ import type { Application, Finding } from '#broker/model/applications/applicatio
 import { describeLibrary } from '#broker/model/applications/describe-fault'
 import { advice, lacksNothing } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { AclFileKind } from '#contract/services/clients'
+import { AclFileKind } from '#contract/kafka/clients'
 import { toClusterUse } from '../../control/cluster-use.ts'
 import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, clusterCommand, readCommand } from '../command.ts'

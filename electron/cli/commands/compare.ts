@@ -1,9 +1,9 @@
 /** `loupe compare`, `loupe promote` and `loupe local-copy` */
 
+import { BootstrapServers, type ConnectionProfile } from '#contract/app/connections'
 import { advice, listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { MAX_LOCAL_COPY_RECORDS } from '#contract/services/config-files'
-import { BootstrapServers, type ConnectionProfile } from '#contract/services/connections'
+import { MAX_LOCAL_COPY_RECORDS } from '#contract/kafka/config-files'
 import { describeMaskingRules } from '#logic/copies/describe-masking-rules'
 import { UsageError } from '../../flags/options.ts'
 import type { BackendCall } from '../call.ts'

@@ -2,18 +2,18 @@
 
 import path from 'node:path'
 import { countOf } from '#broker/base/count-of'
+import { MAX_ACTIVITY_ENTRIES } from '#contract/app/activity'
 import { advice } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { MAX_ACTIVITY_ENTRIES } from '#contract/services/activity'
-import { getConfirmationText } from '#contract/services/changes'
+import { getConfirmationText } from '#contract/kafka/changes'
 import {
   type ConfigPlan,
   ObjectKind,
   type ObjectScope,
   PasswordChoice,
   parseScope,
-} from '#contract/services/config-files'
-import { OldOffsetsChoice } from '#contract/services/connect'
+} from '#contract/kafka/config-files'
+import { OldOffsetsChoice } from '#contract/kafka/connect'
 import { summarizeProblems } from '#logic/changes/change-results'
 import { listConfigFiles } from '../../engines/config-files/disk-files.ts'
 import { UsageError } from '../../flags/options.ts'

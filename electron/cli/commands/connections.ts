@@ -1,7 +1,7 @@
 /** `loupe connections` */
 
+import { Environment } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import { Environment } from '#contract/services/connections'
 import type { SuppliedSetting } from '#contract/types/connection-checks'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'

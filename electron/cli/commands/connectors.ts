@@ -1,13 +1,13 @@
 /** `loupe connectors` */
 
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import {
   type ConnectorConfig,
   type ConnectorOffset,
   OldOffsetsChoice,
   UNCHANGED_CONFIG,
-} from '#contract/services/connect'
+} from '#contract/kafka/connect'
 import { maskSecrets } from '#logic/connect/connector-secrets'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'

@@ -1,5 +1,5 @@
 /** The flags of `loupe consume`, some of which `copy` and `export` share. */
-import { MAX_SCAN_RECORDS } from '#contract/services/messages'
+import { MAX_SCAN_RECORDS } from '#contract/kafka/messages'
 import { FormatName } from '#contract/types/payload-formats'
 import {
   CHANGE_FLAGS,

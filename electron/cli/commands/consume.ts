@@ -1,9 +1,9 @@
 /** `loupe consume` */
 
 import { countOf } from '#broker/base/count-of'
+import type { SavedView } from '#contract/app/views'
 import { lacksNothing } from '#contract/caveat'
-import { type ScanInput, type TopicsScan, type WholeRecord } from '#contract/services/messages'
-import type { SavedView } from '#contract/services/views'
+import { type ScanInput, type TopicsScan, type WholeRecord } from '#contract/kafka/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import { withLogEnd } from '#logic/records/range'
 import { CSV_HEADER, recordAsCsv, withCsvTopic } from '#logic/records/record-text'

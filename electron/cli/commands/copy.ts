@@ -2,8 +2,8 @@
 
 import path from 'node:path'
 import { ENCODINGS } from '#broker/data/text/text-encoding'
+import type { ConnectionProfile } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import type { ConnectionProfile } from '#contract/services/connections'
 import {
   ColumnType,
   type CopyRule,
@@ -13,8 +13,8 @@ import {
   ImportFormat,
   MAX_SKIPPED_RECORDS,
   type TopicTarget,
-} from '#contract/services/copy'
-import { ExportFormat } from '#contract/services/messages'
+} from '#contract/kafka/copy'
+import { ExportFormat } from '#contract/kafka/messages'
 import { FormatName } from '#contract/types/payload-formats'
 import { TopicName } from '#contract/values'
 import { describeLayout } from '#logic/copies/file-layout'

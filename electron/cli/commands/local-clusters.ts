@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/model/kafka-releases'
 import { AppError } from '#contract/errors'
-import type { LocalClusterStatus, PortClash } from '#contract/services/local-cluster'
+import type { LocalClusterStatus, PortClash } from '#contract/kafka/local-cluster'
 import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import { parseDataDirectoryOption, UsageError } from '../../flags/options.ts'

@@ -5,12 +5,7 @@ import fs from 'node:fs'
 import { countOf } from '#broker/base/count-of'
 import { asSentence } from '#broker/data/text/sentence'
 import { AppError, refusal } from '#contract/errors'
-import {
-  type BatchInput,
-  Compression,
-  type PayloadInput,
-  type ProduceInput,
-} from '#contract/services/producing'
+import { type BatchInput, Compression, type PayloadInput, type ProduceInput } from '#contract/kafka/producing'
 import { FormatName } from '#contract/types/payload-formats'
 import { withPartitioner } from '#contract/types/write-plan'
 import { type Int64, MAX_DATE_MS } from '#contract/values'

@@ -1,6 +1,6 @@
 /** `loupe quotas` */
 
-import { formatQuotaEntity, QuotaEntityType, QuotaName } from '#contract/services/quotas'
+import { formatQuotaEntity, QuotaEntityType, QuotaName } from '#contract/kafka/quotas'
 import { parseQuota } from '#logic/access/parse-quota'
 import { UsageError } from '../../flags/options.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'

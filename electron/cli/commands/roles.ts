@@ -2,8 +2,8 @@
 
 import { findNearestName } from '#broker/data/text/nearest-name'
 import { AppError } from '#contract/errors'
-import { Acl, toPrincipal } from '#contract/services/acls'
-import { ClusterChange } from '#contract/services/changes'
+import { Acl, toPrincipal } from '#contract/kafka/acls'
+import { ClusterChange } from '#contract/kafka/changes'
 import {
   expandRole,
   formatBindings,
@@ -12,7 +12,7 @@ import {
   ROLES_DENIED,
   type Role,
   type RoleDefinition,
-} from '#contract/services/roles'
+} from '#contract/kafka/roles'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'

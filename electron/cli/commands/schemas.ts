@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { AppError } from '#contract/errors'
-import { CompatibilityLevel, type FieldChange, SchemaType } from '#contract/services/schemas'
+import { CompatibilityLevel, type FieldChange, SchemaType } from '#contract/kafka/schemas'
 import { UsageError } from '../../flags/options.ts'
 import type { Call } from '../call.ts'
 import { applyChanges, previewChanges } from '../changes/confirm-plan.ts'

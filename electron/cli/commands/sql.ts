@@ -1,7 +1,7 @@
 /** `loupe sql` and `npm run sql` */
 
 import { MIB } from '#broker/base/units'
-import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 import { FormatName } from '#contract/types/payload-formats'
 import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#logic/sql/sql-text'
 import type { Call } from '../call.ts'

@@ -2,7 +2,7 @@
 
 import { countOf } from '#broker/base/count-of'
 import { hasFailed } from '#contract/caveat'
-import type { TraceEvent } from '#contract/services/flow'
+import type { TraceEvent } from '#contract/kafka/flow'
 import { readCommand } from '../command.ts'
 import { createWaitReporter } from '../connection/wait-for-registry.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'

@@ -1,5 +1,5 @@
 /** Chooses the local cluster of a command that names no connection. */
-import type { ConnectionProfile } from '#contract/services/connections'
+import type { ConnectionProfile } from '#contract/app/connections'
 import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
 import { listAncestors } from '../../platform/project-folder.ts'

@@ -1,7 +1,7 @@
 /** Reads `--kube-context` and `--strimzi`. */
 import path from 'node:path'
+import type { ConnectionSecurity } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import type { ConnectionSecurity } from '#contract/services/connections'
 import { KubernetesScope, KubernetesSettings } from '#contract/types/kubernetes'
 import { toListenerSettings } from '#logic/connections/listener-settings'
 import { UsageError } from '../../flags/options.ts'

@@ -4,7 +4,6 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { z } from 'zod'
 import { findNearestName } from '#broker/data/text/nearest-name'
-import { AppError } from '#contract/errors'
 import {
   type AttachInput,
   BootstrapServers,
@@ -12,7 +11,8 @@ import {
   GuardMode,
   NO_CONNECTION_SECURITY,
   SecurityProtocol,
-} from '#contract/services/connections'
+} from '#contract/app/connections'
+import { AppError } from '#contract/errors'
 import type { SuppliedSetting } from '#contract/types/connection-checks'
 import { RegistryUrlInput } from '#contract/types/registry-url'
 import { LOCAL_CONNECTION_ID } from '#contract/values'

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { systemRuntime } from '#broker'
 import { waitUntil } from '#broker/base/wait-until'
 import { AppError } from '#contract/errors'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 
 const START_WAIT = { timeoutMs: 300_000, intervalMs: 25, maxIntervalMs: 250 }
 

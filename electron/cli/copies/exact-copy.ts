@@ -6,9 +6,9 @@ import path from 'node:path'
 import { findPortRange } from '#broker'
 import { countOf } from '#broker/base/count-of'
 import { formatBytes } from '#broker/data/text/format-bytes'
+import type { ConnectionProfile } from '#contract/app/connections'
 import { advice } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { ConnectionProfile } from '#contract/services/connections'
 import {
   type CopySummary,
   DEFAULT_RANGE,
@@ -16,8 +16,8 @@ import {
   MAX_RANGE_COUNT,
   type MaskingChoices,
   type MaskingReport,
-} from '#contract/services/exact-copy'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+} from '#contract/kafka/exact-copy'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { describeCopy, describeMasking, splitField } from '#logic/copies/describe-copy'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import { UsageError } from '../../flags/options.ts'

@@ -2,7 +2,7 @@
 
 import { countOf } from '#broker/base/count-of'
 import { AppError } from '#contract/errors'
-import type { Copy, SkippedRecord } from '#contract/services/copy'
+import type { Copy, SkippedRecord } from '#contract/kafka/copy'
 import type { ClusterCall } from '../call.ts'
 import { formatChoices } from '../terminal/format-choices.ts'
 import { printRows } from '../terminal/output.ts'

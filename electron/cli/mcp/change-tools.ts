@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { advice, approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { Allowance, PartitionerChoice } from '#contract/types/write-plan'
 import { TopicName, TypeName } from '#contract/values'
 import { toReviewedChange, toStagedChange } from '#logic/changes/change-batches'

@@ -1,7 +1,7 @@
 /** The tools that start throw-away clusters and simulate failures. */
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
-import { MAX_DISK_LATENCY_MS, MAX_FREEZE_SECONDS } from '#contract/services/local-cluster'
+import { MAX_DISK_LATENCY_MS, MAX_FREEZE_SECONDS } from '#contract/kafka/local-cluster'
 import { isLocalId } from '#contract/values'
 import { clusterTool, type Tool, tool } from './tool.ts'
 

@@ -2,8 +2,8 @@
 
 import { z } from 'zod'
 import { numberOf } from '#contract/figure'
-import { AccessCheckRequest } from '#contract/services/acls'
-import { SchemaReference, SchemaType } from '#contract/services/schemas'
+import { AccessCheckRequest } from '#contract/kafka/acls'
+import { SchemaReference, SchemaType } from '#contract/kafka/schemas'
 import {
   checkAccess,
   checkHealth,

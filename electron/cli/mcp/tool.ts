@@ -1,8 +1,8 @@
 /** Defines a tool for assistants, and decides which connections it may reach. */
 
 import { z } from 'zod'
+import type { ConnectionProfile } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import type { ConnectionProfile } from '#contract/services/connections'
 import { type ConnectionId, toAssistantId, withoutVariant } from '#contract/values'
 import type { Backend } from '../call.ts'
 import { findConnection } from '../connection/select-connection.ts'

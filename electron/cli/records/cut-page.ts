@@ -2,7 +2,7 @@
 
 import { countOf } from '#broker/base/count-of'
 import { type Caveat, incomplete } from '#contract/caveat'
-import type { ReadEvent, ScanInput, ScanRange, WholeRecord } from '#contract/services/messages'
+import type { ReadEvent, ScanInput, ScanRange, WholeRecord } from '#contract/kafka/messages'
 import { spanAll } from '#logic/records/offset-set'
 import { toScanOrder } from '#logic/records/scan-order'
 

@@ -1,7 +1,7 @@
 /** `loupe consume --follow`: the tail starts at the offsets where the scan has ended, so that no record is missed or repeated. */
 
-import type { ScanRange, TopicsScan, WholeRecord } from '#contract/services/messages'
-import type { TopicSummary } from '#contract/services/topics'
+import type { ScanRange, TopicsScan, WholeRecord } from '#contract/kafka/messages'
+import type { TopicSummary } from '#contract/kafka/topics'
 import { continueScan } from '#logic/records/scan-topics'
 import type { ClusterCall } from '../call.ts'
 import type { Flags } from '../flags.ts'

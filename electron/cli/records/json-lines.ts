@@ -1,6 +1,6 @@
 /** The lines of `loupe consume --format json`. Different records give different lines, which `import` reads back. */
 
-import type { WholeRecord } from '#contract/services/messages'
+import type { WholeRecord } from '#contract/kafka/messages'
 import { recordAsJson, type TextPayload, withJsonTopic } from '#logic/records/record-text'
 import { findOriginal, listSchemaIds } from '../../engines/copy/files/original.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'

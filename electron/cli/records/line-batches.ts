@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer'
 import { AppError } from '#contract/errors'
-import { MAX_BATCH_RECORDS } from '#contract/services/producing'
+import { MAX_BATCH_RECORDS } from '#contract/kafka/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { findLines, LINE_FEED } from '#logic/records/line-bytes'
 

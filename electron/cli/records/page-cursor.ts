@@ -3,7 +3,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { z } from 'zod'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
-import type { ScanInput, ScanRange } from '#contract/services/messages'
+import type { ScanInput, ScanRange } from '#contract/kafka/messages'
 import { Offset, PartitionIndex } from '#contract/values'
 
 const MAX_CURSOR_BYTES = 4 * MIB

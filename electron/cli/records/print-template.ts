@@ -1,7 +1,7 @@
 /** `loupe consume --print` and `--format bytes`. A template prints the same bytes as that of `kcat -f`. */
 import { isUtf8 } from 'node:buffer'
 import { advice, approximate } from '#contract/caveat'
-import type { TopicsScan, WholeRecord } from '#contract/services/messages'
+import type { TopicsScan, WholeRecord } from '#contract/kafka/messages'
 import { UsageError } from '../../flags/options.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 import type { Terminal } from '../terminal/terminal.ts'

@@ -2,9 +2,9 @@
 import { countOf } from '#broker/base/count-of'
 import { MIB } from '#broker/base/units'
 import { formatCsvText } from '#broker/data/text/csv-text'
+import type { SavedView } from '#contract/app/views'
 import { AppError } from '#contract/errors'
-import { MAX_SCAN_RECORDS, type WholeRecord } from '#contract/services/messages'
-import type { SavedView } from '#contract/services/views'
+import { MAX_SCAN_RECORDS, type WholeRecord } from '#contract/kafka/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import {
   type Cell,

@@ -2,9 +2,9 @@
 
 import fs from 'node:fs'
 import { MIB } from '#broker/base/units'
+import { isSameViewName, type SavedView } from '#contract/app/views'
 import { AppError } from '#contract/errors'
-import type { ScanInput } from '#contract/services/messages'
-import { isSameViewName, type SavedView } from '#contract/services/views'
+import type { ScanInput } from '#contract/kafka/messages'
 import { decodeTextFile } from '#logic/files/text-file'
 import { withLogEnd } from '#logic/records/range'
 import { buildScanRequest } from '#logic/records/scan-request'

@@ -1,5 +1,5 @@
 import { advice, type Caveat } from '#contract/caveat'
-import type { TraceEvent } from '#contract/services/flow'
+import type { TraceEvent } from '#contract/kafka/flow'
 import { type ClusterContext, checkHidden, listTopics } from '../read-cluster.ts'
 import { parseTimeText } from './read-records.ts'
 

@@ -1,7 +1,7 @@
 /** Runs a SQL statement to its end, for the command and for assistants. */
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
-import type { SqlProgress } from '#contract/services/sql'
+import type { SqlProgress } from '#contract/kafka/sql'
 import type { ClusterContext } from '../read-cluster.ts'
 
 type Statement = Omit<Parameters<AppClient['sql']['run']>[0], 'connectionId'> & {

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import { AppError } from '#contract/errors'
-import { ROLE_TOPIC, Role } from '#contract/services/roles'
+import { ROLE_TOPIC, Role } from '#contract/kafka/roles'
 import { isRefusal } from '../cluster/rights/refusals.ts'
 import { toOperations } from '../cluster/rights/rights.ts'
 import type { ChangeContext } from './change-handler.ts'

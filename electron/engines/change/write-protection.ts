@@ -1,8 +1,8 @@
 /** Applies the write protection of connections to every mutation whose declared effect reaches a cluster. */
 import { type AppServices, contract } from '#contract'
+import type { ConnectionProfile } from '#contract/app/connections'
 import type { Area, CallContext, Mutation } from '#contract/define'
 import { AppError } from '#contract/errors'
-import type { ConnectionProfile } from '#contract/services/connections'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 
 export interface Profiles {

@@ -2,7 +2,7 @@
 import { createClientRuntime, KafkaClient, KafkaError } from '#broker'
 import { formatNames } from '#broker/data/text/format-names'
 import { refusal } from '#contract/errors'
-import { type PasswordChoice, SECRET_PLACEHOLDER } from '#contract/services/config-files'
+import { type PasswordChoice, SECRET_PLACEHOLDER } from '#contract/kafka/config-files'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { LiveCluster } from './read-live-state.ts'

@@ -1,8 +1,8 @@
 /** Gives the connectors of files their safe settings, with the same function as the form and the command. */
 import { formatNames } from '#broker/data/text/format-names'
 import { type Choice, listChoices, refusal } from '#contract/errors'
-import { SECRET_PLACEHOLDER } from '#contract/services/config-files'
-import type { OldOffsetsChoice } from '#contract/services/connect'
+import { SECRET_PLACEHOLDER } from '#contract/kafka/config-files'
+import type { OldOffsetsChoice } from '#contract/kafka/connect'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import type { ClusterState, ConnectorState } from './cluster-state.ts'
 import type { LiveCluster } from './read-live-state.ts'

@@ -2,11 +2,11 @@
 
 import { haveSameFields, withoutFields } from '#broker/client/registry/open-fields'
 import { withoutInheriting } from '#broker/client/registry/whole-schema'
-import { aclKey } from '#contract/services/acls'
-import type { ClusterChange } from '#contract/services/changes'
-import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/services/config-files'
-import { QuotaName } from '#contract/services/quotas'
-import { expandRole, formatRole } from '#contract/services/roles'
+import { aclKey } from '#contract/kafka/acls'
+import type { ClusterChange } from '#contract/kafka/changes'
+import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/kafka/config-files'
+import { QuotaName } from '#contract/kafka/quotas'
+import { expandRole, formatRole } from '#contract/kafka/roles'
 import { describeRecipient, maskSecrets } from '#logic/connect/connector-secrets'
 import { normalize } from '../cluster/view/config-values.ts'
 import {

@@ -7,7 +7,7 @@ import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { replaceFile } from '#broker/system/files/replace-file'
 import { AppError } from '#contract/errors'
-import { MAX_CONFIG_FILES } from '#contract/services/config-files'
+import { MAX_CONFIG_FILES } from '#contract/kafka/config-files'
 import { decodeTextFile } from '#logic/files/text-file'
 
 const MAX_TOTAL_BYTES = 32 * MIB

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { findNearestName } from '#broker/data/text/nearest-name'
 import { topicConfigs } from '#broker/server/config/topic-configs'
 import { approximate } from '#contract/caveat'
-import type { Completions, ConfigPlan } from '#contract/services/config-files'
+import type { Completions, ConfigPlan } from '#contract/kafka/config-files'
 import { KafkaMirrorMaker2 } from './mirror-resource.ts'
 import { ConfigFiles } from './read-files.ts'
 import {

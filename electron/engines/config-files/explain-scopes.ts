@@ -1,6 +1,6 @@
 /** Says where a scope selects less than it seems to. Without this, a mistyped scope looks like equal clusters. */
 import { formatNames } from '#broker/data/text/format-names'
-import type { ObjectScope } from '#contract/services/config-files'
+import type { ObjectScope } from '#contract/kafka/config-files'
 import { matchesParts } from './cluster-state.ts'
 import type { LiveState } from './read-live-state.ts'
 

@@ -2,7 +2,7 @@
 import { checkConfig } from '#broker/ecosystem/connect/index'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { ObjectScope } from '#contract/services/config-files'
+import type { ObjectScope } from '#contract/kafka/config-files'
 import { formatReplicas, toScopeFilter } from './cluster-state.ts'
 import { explainScopes } from './explain-scopes.ts'
 import { formatState } from './format-state.ts'

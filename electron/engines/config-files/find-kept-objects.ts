@@ -1,7 +1,8 @@
 /** Finds the topics, and their subjects, that pruning must keep because a service owns them. */
+
+import { splitConnectUrls } from '#contract/app/connections'
 import { incomplete } from '#contract/caveat'
-import type { ClusterChange } from '#contract/services/changes'
-import { splitConnectUrls } from '#contract/services/connections'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { findTopicOwner, formatOwner, type OwnerFacts } from '../cluster/owners/owners.ts'
 import { readOwnerFacts } from '../cluster/owners/read-owner-facts.ts'
 import { hasSqlCommandTopic, type LiveCluster } from './read-live-state.ts'

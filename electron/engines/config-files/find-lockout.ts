@@ -1,7 +1,7 @@
 /** Finds the changes that take access from the connection, without which Loupe could neither finish nor undo a plan. */
-import type { Acl } from '#contract/services/acls'
-import type { ClusterChange } from '#contract/services/changes'
-import { expandRole } from '#contract/services/roles'
+import type { Acl } from '#contract/kafka/acls'
+import type { ClusterChange } from '#contract/kafka/changes'
+import { expandRole } from '#contract/kafka/roles'
 import type { OwnPrincipal } from '../cluster/rights/own-principal.ts'
 import type { ClusterState } from './cluster-state.ts'
 

@@ -1,9 +1,9 @@
 import type { ApplicationDetail, Permission } from '#broker/model/applications/application'
 import { STREAMS_TOPIC } from '#broker/model/applications/client-name'
 import { AppError } from '#contract/errors'
-import { ACL_WILDCARD, Acl } from '#contract/services/acls'
-import type { AclFileKind } from '#contract/services/clients'
-import { type Observed } from '#contract/services/clients'
+import { ACL_WILDCARD, Acl } from '#contract/kafka/acls'
+import type { AclFileKind } from '#contract/kafka/clients'
+import { type Observed } from '#contract/kafka/clients'
 import { createEmptyState } from './cluster-state.ts'
 import { formatState } from './format-state.ts'
 

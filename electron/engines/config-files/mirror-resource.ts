@@ -1,6 +1,6 @@
 /** Strimzi's `KafkaMirrorMaker2`. It stands for connectors, with the names that Strimzi gives them. */
 import { z } from 'zod'
-import { escapeJaas } from '#contract/services/config-files'
+import { escapeJaas } from '#contract/kafka/config-files'
 import type { ConnectorState } from './cluster-state.ts'
 import type { FieldPath } from './read-documents.ts'
 import { choice, describeUnknown, fields, Ignored, resource, Settings } from './resource-fields.ts'

@@ -3,14 +3,14 @@
 import { findNearestName } from '#broker/data/text/nearest-name'
 import { topicConfigs } from '#broker/server/config/topic-configs'
 import { approximate } from '#contract/caveat'
-import { ClusterChange } from '#contract/services/changes'
+import { ClusterChange } from '#contract/kafka/changes'
 import {
   type ConfigPlan,
   ObjectKind,
   type ObjectScope,
   type PasswordChoice,
-} from '#contract/services/config-files'
-import type { OldOffsetsChoice } from '#contract/services/connect'
+} from '#contract/kafka/config-files'
+import type { OldOffsetsChoice } from '#contract/kafka/connect'
 import { splitIntoBatches } from '#logic/changes/change-batches'
 import { findOwnPrincipal, type OwnPrincipal } from '../cluster/rights/own-principal.ts'
 import { THROTTLE_CONFIG } from '../cluster/view/config-entries.ts'

@@ -1,7 +1,7 @@
 /** Finds the replication factors of topics. Metadata alone is not enough: it lists the old and the new replicas of a move. */
 import { type KafkaClient, KafkaError } from '#broker'
 import { formatNames } from '#broker/data/text/format-names'
-import type { TopicSummary } from '#contract/services/topics'
+import type { TopicSummary } from '#contract/kafka/topics'
 import { isRefusal } from '../cluster/rights/refusals.ts'
 import { withAppErrors } from '../cluster/view/cluster-access.ts'
 import type { TopicState } from './cluster-state.ts'

@@ -1,8 +1,8 @@
 /** The formats of the resources: Strimzi's for topics, users and connectors, and Loupe's for schemas, roles and streaming SQL. */
 import { z } from 'zod'
-import { Acl, CLUSTER_RESOURCE_NAME, toKafkaCliName, toPrincipal } from '#contract/services/acls'
-import type { RoleDefinition } from '#contract/services/roles'
-import { CompatibilityLevel, SchemaType } from '#contract/services/schemas'
+import { Acl, CLUSTER_RESOURCE_NAME, toKafkaCliName, toPrincipal } from '#contract/kafka/acls'
+import type { RoleDefinition } from '#contract/kafka/roles'
+import { CompatibilityLevel, SchemaType } from '#contract/kafka/schemas'
 import type { ConnectorState } from './cluster-state.ts'
 import { choice, fields, Ignored, JsonObject, resource, Settings, wholeNumber } from './resource-fields.ts'
 

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { type KafkaRelease, parseRelease } from '#broker'
 import { brokerConfigs } from '#broker/server/config/broker-configs'
-import { MAX_LOCAL_BROKERS } from '#contract/services/local-cluster'
+import { MAX_LOCAL_BROKERS } from '#contract/kafka/local-cluster'
 import { findReasonToSkip, limitReplicas } from '../project/plan-configs.ts'
 import type { ConfigFiles } from './read-files.ts'
 import { choice, resource, Settings } from './resource-fields.ts'

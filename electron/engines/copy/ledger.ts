@@ -5,7 +5,7 @@
 
 import { systemRuntime } from '#broker'
 import { approximate, incomplete, mergeCaveats } from '#contract/caveat'
-import type { SkippedRecord } from '#contract/services/copy'
+import type { SkippedRecord } from '#contract/kafka/copy'
 import { describeUnreadableTime } from '#logic/filter/time-value'
 import { toFileError } from '../../runtime/file-error.ts'
 import { MATCH_CASE } from '../read/filters/letter-cases.ts'

@@ -1,4 +1,4 @@
-import type { CopySpeed } from '#contract/services/copy'
+import type { CopySpeed } from '#contract/kafka/copy'
 
 /** After a delay, a copy with a rate catches up for at most this long. */
 const MAX_BURST_MS = 200

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { pickSeed } from '#broker/testing/case-counts'
-import type { CopyRule } from '#contract/services/copy'
+import type { CopyRule } from '#contract/kafka/copy'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { parseRuleTarget } from '#logic/copies/rule-target'
 import { PayloadReader } from './payload-reader.ts'

@@ -7,7 +7,7 @@ import { ChangeNotifier } from '#broker/base/change-notifier'
 import { silentLogger } from '#broker/base/logger'
 import { Masker } from '#broker/data/masking/masker'
 import { AppError, refusal } from '#contract/errors'
-import type { CopySpeed } from '#contract/services/copy'
+import type { CopySpeed } from '#contract/kafka/copy'
 import { partialPath } from '../../runtime/partial-path.ts'
 import { cannotResume } from './cannot-resume.ts'
 import {

@@ -1,4 +1,4 @@
-import type { SkippedRecord } from '#contract/services/copy'
+import type { SkippedRecord } from '#contract/kafka/copy'
 import type { BadRecordError, SourceRecord } from './source-record.ts'
 import type { PlanCall } from './worker-contract.ts'
 

@@ -12,7 +12,7 @@ import {
 } from '#broker/protocol/record'
 import { type Caveat } from '#contract/caveat'
 import type { Choice } from '#contract/errors'
-import type { CopyProgress } from '#contract/services/copy'
+import type { CopyProgress } from '#contract/kafka/copy'
 import type { Cell } from './files/file-rows.ts'
 
 export const PARTS = ['key', 'value'] as const

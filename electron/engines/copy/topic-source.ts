@@ -12,7 +12,7 @@ import {
 import type { CompressionName } from '#broker/protocol/compression/codec'
 import { type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { CopyProgress, SelectedRecord, TopicSource } from '#contract/services/copy'
+import type { CopyProgress, SelectedRecord, TopicSource } from '#contract/kafka/copy'
 import { openLongRead } from '../cluster/fetching/long-read-source.ts'
 import type { StoreAddress } from '../cluster/fetching/store-channel.ts'
 import { toAppError } from '../cluster/view/cluster-access.ts'

@@ -5,6 +5,7 @@
 
 import { z } from 'zod'
 import { COMPRESSION_NAMES } from '#broker/protocol/compression/codec'
+import type { MaskingRules } from '#contract/app/settings'
 import { Caveats } from '#contract/caveat'
 import { query, stream } from '#contract/define'
 import {
@@ -15,8 +16,7 @@ import {
   FileLayout,
   FileSource,
   TopicSource,
-} from '#contract/services/copy'
-import type { MaskingRules } from '#contract/services/settings'
+} from '#contract/kafka/copy'
 import { WritePlan } from '#contract/types/write-plan'
 import type { ClusterAddress } from '../cluster/view/cluster-access.ts'
 import { RulePlan } from './plan/rule-plan.ts'

@@ -11,7 +11,7 @@ import { readVersion, readVersionNumbers } from '#broker/client/registry/subject
 import type { RegisteredVersion, WholeSchema } from '#broker/client/registry/whole-schema'
 import { nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
-import type { CompatibilityLevel } from '#contract/services/schemas'
+import type { CompatibilityLevel } from '#contract/kafka/schemas'
 import { inParallel } from '../../runtime/in-parallel.ts'
 
 /** Maximum number of parallel requests for the versions of a subject. */

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { NEWEST_RELEASE } from '#broker'
 import { SERVICE_NAMES, SERVICES } from '#broker/launch/start-services'
-import { MAX_LOCAL_BROKERS } from '#contract/services/local-cluster'
+import { MAX_LOCAL_BROKERS } from '#contract/kafka/local-cluster'
 import {
   type BrokerDefinition,
   listBrokerIds,

@@ -1,5 +1,5 @@
 /** The types with which services read records together with their headers from the reader thread. */
-import type { PayloadPreview, RecordPreview, ScanEvent } from '#contract/services/messages'
+import type { PayloadPreview, RecordPreview, ScanEvent } from '#contract/kafka/messages'
 
 /**
  * What the `text` of each payload contains: its beginning, its whole decoded text, or its bytes as base64. Bytes are

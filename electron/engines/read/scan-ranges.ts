@@ -10,7 +10,7 @@ import {
 import { assert } from '#broker/base/assert'
 import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
-import type { ScanInput, ScannedLog, ScanRange } from '#contract/services/messages'
+import type { ScanInput, ScannedLog, ScanRange } from '#contract/kafka/messages'
 import { OffsetSet, type Span, spanAll } from '#logic/records/offset-set'
 import type { OffsetSource } from '../cluster/view/outage.ts'
 

@@ -15,7 +15,7 @@ import { assert } from '#broker/base/assert'
 import { type Int64, int64FromJson } from '#broker/base/int64'
 import type { Runtime } from '#broker/base/runtime'
 import { KIB, MIB } from '#broker/base/units'
-import type { RangeInput, ScanInput } from '#contract/services/messages'
+import type { RangeInput, ScanInput } from '#contract/kafka/messages'
 import { countOffsets, type ScanPlan } from './scan-ranges.ts'
 
 /** How much is read together with a time range if the rest of the log comes later, in all partitions together. */

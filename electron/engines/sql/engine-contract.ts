@@ -19,7 +19,7 @@ import type {
   SqlScope,
   SqlStatement,
   TopicScan,
-} from '#contract/services/sql'
+} from '#contract/kafka/sql'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { Allowance } from '#contract/types/write-plan'
 import type { SqlSpan } from '#logic/sql/sql-text'

@@ -2,7 +2,7 @@
 
 import { advice, incomplete, selectCaveats } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
-import type { TopicSummary } from '#contract/services/topics'
+import type { TopicSummary } from '#contract/kafka/topics'
 import { resolveMetricDefinition } from '#contract/types/metric-catalog'
 import { toSampledId } from '#contract/values'
 import { inParallel } from '../../runtime/in-parallel.ts'

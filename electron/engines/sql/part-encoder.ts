@@ -2,7 +2,7 @@
 import { unreachable } from '#broker/base/assert'
 import { isInternalFormat } from '#broker/data/serde/formats/internal-records'
 import { AppError } from '#contract/errors'
-import type { PartEncoding } from '#contract/services/producing'
+import type { PartEncoding } from '#contract/kafka/producing'
 import { decodeAs, isUtf8 } from '../decode/payload-format.ts'
 import type { SchemaDecoders } from '../decode/schema-decoders.ts'
 import type { PayloadPart } from '../decode/schema-payload.ts'

@@ -4,7 +4,7 @@ import { PayloadError } from '#broker/data/payload-error'
 import type { SchemaCodec } from '#broker/data/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/data/serde/schema-source'
 import { AppError } from '#contract/errors'
-import type { EncodingSchema } from '#contract/services/producing'
+import type { EncodingSchema } from '#contract/kafka/producing'
 import { openOwnCodec } from '../decode/payload-format.ts'
 import type { SchemaDecoders } from '../decode/schema-decoders.ts'
 

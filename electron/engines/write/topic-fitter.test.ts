@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { RecordView } from '#broker/protocol/record'
-import type { PayloadInput } from '#contract/services/producing'
+import type { PayloadInput } from '#contract/kafka/producing'
 import type { Allowance, WritePlan } from '#contract/types/write-plan'
 import { createPayloadEncoder } from './payload-encoder.ts'
 import { planWrite } from './plan-write.ts'

@@ -11,7 +11,7 @@ import { MASK } from '#broker/data/text/mask'
 import type { RecordHeader } from '#broker/protocol/record'
 import type { Caveat } from '#contract/caveat'
 import { AppError, type Choice, refusal } from '#contract/errors'
-import type { PayloadInput } from '#contract/services/producing'
+import type { PayloadInput } from '#contract/kafka/producing'
 import { type Allowance, allowChoice, type WritePlan } from '#contract/types/write-plan'
 import type { PayloadPart } from '../decode/schema-payload.ts'
 import {

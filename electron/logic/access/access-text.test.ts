@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import type { AccessLimit } from '#contract/services/access'
+import type { AccessLimit } from '#contract/kafka/access'
 import { formatAccessRequest } from './access-text.ts'
 
 const LIMITS: AccessLimit[] = [

@@ -1,6 +1,6 @@
 /** Describes rights in words, and writes the request for an administrator. */
-import type { AccessLimit, AccessRow, Right } from '#contract/services/access'
-import type { AclOperation } from '#contract/services/acls'
+import type { AccessLimit, AccessRow, Right } from '#contract/kafka/access'
+import type { AclOperation } from '#contract/kafka/acls'
 import { formatShellCommand } from '../shell/shell-command.ts'
 
 /** The tools with which an administrator can grant the rights. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Acl } from '#contract/services/acls'
+import type { Acl } from '#contract/kafka/acls'
 import { type AclChanges, createLockoutCheck } from './acl-lockout.ts'
 
 /** A name that ends with a dot is a prefix. */

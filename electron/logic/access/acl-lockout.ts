@@ -3,7 +3,7 @@
  * With `allow.everyone.if.no.acl.found`, the first ACL of a resource does so too, and deleting the last lets everyone in.
  */
 import { formatNames } from '#broker/data/text/format-names'
-import { ACL_WILDCARD, type Acl, aclKey, type ListedAcls, resourceText } from '#contract/services/acls'
+import { ACL_WILDCARD, type Acl, aclKey, type ListedAcls, resourceText } from '#contract/kafka/acls'
 
 const SETTING = 'allow.everyone.if.no.acl.found'
 const ALL_USERS = 'User:*'

@@ -1,6 +1,6 @@
 /** Finds ACLs that Kafka stores without an error, but that do not match what their author meant. */
 import { isHostRange } from '#broker/model/host-ranges'
-import { ACL_WILDCARD, type Acl, CLUSTER_RESOURCE_NAME } from '#contract/services/acls'
+import { ACL_WILDCARD, type Acl, CLUSTER_RESOURCE_NAME } from '#contract/kafka/acls'
 import { TopicName } from '#contract/values'
 
 /** Returns one sentence or two for each mistake. */

@@ -5,7 +5,7 @@ import {
   AclResourceType,
   CLUSTER_RESOURCE_NAME,
   RESOURCE_CLI_OPTIONS,
-} from '#contract/services/acls'
+} from '#contract/kafka/acls'
 
 type CommandOptions = ReadonlyMap<string, readonly string[]>
 

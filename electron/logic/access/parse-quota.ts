@@ -1,5 +1,5 @@
 import { type Reading, readNumber, readSize } from '#broker/data/text/read-amount'
-import type { QuotaName } from '#contract/services/quotas'
+import type { QuotaName } from '#contract/kafka/quotas'
 
 /** Parses a limit such as `5 MiB/s`. The value of an empty text is null. */
 export function parseQuota(name: QuotaName, text: string): Reading<number | null> {

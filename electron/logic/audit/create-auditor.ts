@@ -1,7 +1,7 @@
 import type { Auditor } from '#broker/model/applications/audit'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import type { SqlProgress } from '#contract/services/sql'
+import type { SqlProgress } from '#contract/kafka/sql'
 import type { ConnectionId } from '#contract/values'
 
 /** Binds the `audit` service to one connection. */

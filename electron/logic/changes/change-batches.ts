@@ -1,6 +1,6 @@
 /** Prepares previewed changes for `changes.apply`. */
 
-import { type ChangePreview, type ClusterChange, MAX_CHANGES } from '#contract/services/changes'
+import { type ChangePreview, type ClusterChange, MAX_CHANGES } from '#contract/kafka/changes'
 import type { Identity } from '#contract/values'
 
 /** Returns the same key for the configs of one topic or broker, which are valid only together. Null for other changes. */

@@ -1,7 +1,7 @@
 /** Says what became of several changes, in the same words for the UI, the command and assistants. */
 
 import { AppError } from '#contract/errors'
-import type { ChangeResult } from '#contract/services/changes'
+import type { ChangeResult } from '#contract/kafka/changes'
 
 type Result = Pick<ChangeResult, 'state' | 'error'>
 

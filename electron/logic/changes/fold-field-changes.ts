@@ -1,4 +1,4 @@
-import type { FieldChange } from '#contract/services/schemas'
+import type { FieldChange } from '#contract/kafka/schemas'
 
 /** Returns one change for a record or message that is added or removed, in place of one for each of its fields. */
 export function foldFieldChanges(changes: readonly FieldChange[]): FieldChange[] {

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { plural } from '#broker/data/text/format-number'
 import { AppError } from '#contract/errors'
-import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/services/offsets'
+import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/kafka/offsets'
 import { TopicName } from '#contract/values'
 import { parseJsonFile, unwrapText } from '../files/text-file.ts'
 import {

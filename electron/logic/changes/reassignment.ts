@@ -8,7 +8,7 @@ import {
   type BrokerLoad,
   type Move,
   type Pace,
-} from '#contract/services/balancer'
+} from '#contract/kafka/balancer'
 import { parseJsonFile } from '../files/text-file.ts'
 
 /** A wave also has the moves that copy nothing, up to this many partitions in all. */

@@ -1,5 +1,5 @@
 import { isZero } from '#contract/figure'
-import type { PlannedOffset } from '#contract/services/offsets'
+import type { PlannedOffset } from '#contract/kafka/offsets'
 
 /** Warns if an offset reset moves back in a repartition topic of Kafka Streams, which its inputs fill again. */
 export function warnOfRepartitions(partitions: readonly PlannedOffset[]): string[] {

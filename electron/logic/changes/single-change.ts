@@ -1,8 +1,8 @@
 /** Builds the input of `changes.apply`, and reads its result, for callers that apply one change. */
 
 import { AppError } from '#contract/errors'
-import type { ChangeResult, ClusterChange } from '#contract/services/changes'
-import type { OffsetsResult } from '#contract/services/offsets'
+import type { ChangeResult, ClusterChange } from '#contract/kafka/changes'
+import type { OffsetsResult } from '#contract/kafka/offsets'
 import type { ConnectionId, Identity } from '#contract/values'
 
 type OffsetsChange = Extract<ClusterChange, { type: 'groupOffsets' }>

@@ -1,7 +1,7 @@
 /** Extracts connection settings from a Kafka client configuration that the user has pasted. */
 
 import { isStackOverflow } from '#broker/base/is-stack-overflow'
-import { SecurityProtocol } from '#contract/services/connections'
+import { SecurityProtocol } from '#contract/app/connections'
 import type { SuppliedSetting } from '#contract/types/connection-checks'
 import { markForAcceptance } from '../connections/local-actions.ts'
 import { GOOGLE_LOGIN, toAzureLogin } from '../connections/token-presets.ts'

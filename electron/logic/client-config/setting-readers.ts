@@ -5,7 +5,7 @@ import {
   type ConnectionSecurity,
   SaslMechanism,
   SecurityProtocol,
-} from '#contract/services/connections'
+} from '#contract/app/connections'
 import { CONFIG_FILE_ENTRY, UNRESOLVED } from './config-entries.ts'
 import { BOOTSTRAP_NAMES } from './split-clusters.ts'
 

@@ -1,6 +1,6 @@
 /** Finds the settings that Loupe can do without, but that the application of the pasted text needs. */
 
-import { NO_CONNECTION_SECURITY } from '#contract/services/connections'
+import { NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import type { SuppliedSetting } from '#contract/types/connection-checks'
 import type { ConfigEntries } from './config-entries.ts'
 import type { CollectedSettings } from './setting-readers.ts'

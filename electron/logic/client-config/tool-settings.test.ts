@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ConnectionInput } from '#contract/services/connections'
+import { ConnectionInput } from '#contract/app/connections'
 import { readSettings } from './read-settings.ts'
 
 const URLS = 'http://a:8081,https://b:8081'

@@ -1,4 +1,4 @@
-import type { ConnectionSecurity } from '#contract/services/connections'
+import type { ConnectionSecurity } from '#contract/app/connections'
 import type { KubernetesCluster, KubernetesScope } from '#contract/types/kubernetes'
 
 /** The SASL mechanism of each `authentication` of a listener, best first. */

@@ -1,5 +1,5 @@
 /** Settings from somebody else must not run programs or send files before the user has accepted that. */
-import type { ConnectionSecurity } from '#contract/services/connections'
+import type { ConnectionSecurity } from '#contract/app/connections'
 
 /** Lists what the settings do on this machine. Unused fields count too, because one click can turn them on. */
 export function listLocalActions({

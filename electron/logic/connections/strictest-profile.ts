@@ -1,4 +1,4 @@
-import { type ConnectionProfile, GuardMode } from '#contract/services/connections'
+import { type ConnectionProfile, GuardMode } from '#contract/app/connections'
 import { listServers } from './list-servers.ts'
 
 /** Returns the connection whose write protection applies to an address: the strictest that shares a server with it. */

@@ -1,5 +1,5 @@
 import type { Choice } from '#contract/errors'
-import { type CopySpec, TopicTarget } from '#contract/services/copy'
+import { type CopySpec, TopicTarget } from '#contract/kafka/copy'
 import { withAllowance } from '#contract/types/write-plan'
 
 /** Returns the allowances and the target of a copy after a choice of a refusal. Returns null if the choice concerns its source. */

@@ -1,5 +1,5 @@
 /** "Copy as test": a test that starts a cluster from a `.loupe` file beside it. */
-import type { CopySummary } from '#contract/services/exact-copy'
+import type { CopySummary } from '#contract/kafka/exact-copy'
 import { formatPlace } from './describe-copy.ts'
 
 /** The kits that have such a test. */

@@ -1,7 +1,7 @@
 /** The sentences about an exact copy that the app, the command and its job share. */
 
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { CopyPlace, CopySummary, MaskedFields, MaskingReport } from '#contract/services/exact-copy'
+import type { CopyPlace, CopySummary, MaskedFields, MaskingReport } from '#contract/kafka/exact-copy'
 
 /** What each masked copy contains as it is. */
 export const NEVER_MASKED =

@@ -1,5 +1,5 @@
 import { plural } from '#broker/data/text/format-number'
-import type { MaskingRules } from '#contract/services/settings'
+import type { MaskingRules } from '#contract/app/settings'
 import { isDefaultMasking } from '#contract/types/default-masking'
 
 /** A longer list is not read in a note. */

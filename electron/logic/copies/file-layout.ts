@@ -1,5 +1,5 @@
 /** Says how a file was understood, in the same words for the app and the command. */
-import type { FileLayout, ImportFormat } from '#contract/services/copy'
+import type { FileLayout, ImportFormat } from '#contract/kafka/copy'
 
 /** The names of the formats. */
 export const FORMAT_LABELS: Readonly<Record<ImportFormat, string>> = {

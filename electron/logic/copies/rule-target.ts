@@ -1,5 +1,5 @@
 /** The text form of the part of a record that a rule changes. It is the same as in a filter. */
-import { RuleTarget } from '#contract/services/copy'
+import { RuleTarget } from '#contract/kafka/copy'
 import { parseCondition } from '../filter/condition.ts'
 
 /** Parses `key`, `value`, `header NAME`, `key.FIELD` or a field such as `card.number`. Returns null for other text. */

@@ -7,7 +7,7 @@ import { DAY_MS, SECOND_MS } from '#broker/base/units'
 import { readDuration } from '#broker/data/text/read-amount'
 import { NANOS_PER_MS, parseRecordTime } from '#broker/data/time/record-time'
 import { openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
-import type { Settings } from '#contract/services/settings'
+import type { Settings } from '#contract/app/settings'
 import type { Int64 } from '#contract/values'
 
 /** Ten digits are the seconds of a time between 2001 and 2286. */

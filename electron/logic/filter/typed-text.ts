@@ -3,7 +3,7 @@
  * that lacks the field matches if it contains the typed text. That is a guess, and `id=1` must not find `/orders?id=17`.
  * A short comparison therefore counts as a text only in whole words, and only in a topic whose records lack the field.
  */
-import type { ScanEvent, ScanInput } from '#contract/services/messages'
+import type { ScanEvent, ScanInput } from '#contract/kafka/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 
 /** So many of the newest records show whether a topic has a field. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { exactFigure, withDoubt } from '#contract/figure'
-import type { Broker, ClusterSummary } from '#contract/services/brokers'
-import type { GroupStats } from '#contract/services/history'
+import type { Broker, ClusterSummary } from '#contract/kafka/brokers'
+import type { GroupStats } from '#contract/kafka/history'
 import type { ClusterMap } from '#contract/types/cluster-map'
 import { fakeLocalNode } from '../../../renderer/testing/fake-local-node.ts'
 import {

@@ -1,8 +1,8 @@
 /** The problems of brokers that the cluster reports as up. Every page, the command and MCP describe them with these words. */
 import { formatNames } from '#broker/data/text/format-names'
 import { plural } from '#broker/data/text/format-number'
-import type { Broker, SilentBroker } from '#contract/services/brokers'
-import type { AttentionItem } from '#contract/services/health'
+import type { Broker, SilentBroker } from '#contract/kafka/brokers'
+import type { AttentionItem } from '#contract/kafka/health'
 import { capitalize } from './forecast-text.ts'
 
 /** The start of the id of each problem from `findSilentBrokers`. Its title can be continued with "since 13:40". */

@@ -1,6 +1,6 @@
 /** What the states of a local cluster's nodes mean for its health. */
-import type { ClusterSummary } from '#contract/services/brokers'
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { ClusterSummary } from '#contract/kafka/brokers'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 
 /** Returns the voters of the metadata quorum, including brokers that are also controllers. */
 export function votersOf<Node extends Pick<LocalNode, 'role'>>(nodes: readonly Node[]): readonly Node[] {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LagForecast } from '#contract/services/history'
+import type { LagForecast } from '#contract/kafka/history'
 import { totalForecastText } from './forecast-text.ts'
 
 const forecast = (

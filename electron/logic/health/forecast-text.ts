@@ -3,7 +3,7 @@
 import { formatRate } from '#broker/data/text/format-bytes'
 import { formatDuration } from '#broker/data/text/format-duration'
 import type { Figure } from '#contract/figure'
-import type { LagForecast } from '#contract/services/history'
+import type { LagForecast } from '#contract/kafka/history'
 
 /** Why a table shows no catch-up time. */
 export const NO_ESTIMATE_REASONS: Readonly<Record<LagForecast['trend'], string>> = {

@@ -3,7 +3,7 @@
  * unread records, and are no problem.
  */
 import { isZero, numberOf } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 
 /** From this many records on, a lag is high. */
 export const HIGH_LAG_RECORDS = 10_000

@@ -1,5 +1,5 @@
 /** Finds when a group's lag began, and whether the group had lost members. */
-import type { GroupHistoryPoint, MemberSpan } from '#contract/services/history'
+import type { GroupHistoryPoint, MemberSpan } from '#contract/kafka/history'
 
 /** Lag below this fraction of the highest lag counts as no lag. */
 const NO_LAG_FRACTION = 0.05

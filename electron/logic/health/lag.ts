@@ -2,7 +2,7 @@
 
 import { plural } from '#broker/data/text/format-number'
 import { type Figure, maxFigures, sumKnown, unknownFigure, withDoubt } from '#contract/figure'
-import type { GroupPartition } from '#contract/services/groups'
+import type { GroupPartition } from '#contract/kafka/groups'
 
 /** Why the lag of a partition is missing from a sum. */
 export const UNKNOWN_LAG_REASON = 'The lag of some partitions could not be read.'

@@ -1,6 +1,6 @@
 /** The offsets of a running group in topics that no member subscribes to. The window and the command share this. */
-import type { GroupDetail, GroupPartition } from '#contract/services/groups'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
+import type { GroupStats } from '#contract/kafka/history'
 
 /** Returns the topics in which the offsets are left over. */
 export function listLeftOverTopics(

@@ -1,5 +1,5 @@
-import type { FlowProblem } from '#contract/services/flow'
-import type { Mirror } from '#contract/services/mirror'
+import type { FlowProblem } from '#contract/kafka/flow'
+import type { Mirror } from '#contract/kafka/mirror'
 
 const EFFECTS = {
   source: 'no records are copied',

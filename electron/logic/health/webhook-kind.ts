@@ -1,5 +1,5 @@
 /** Recognises the receiver of alerts by its address. */
-import type { WebhookKind } from '#contract/services/metrics'
+import type { WebhookKind } from '#contract/kafka/metrics'
 
 /** The name of each kind, in the order of the dialog. */
 export const WEBHOOK_LABELS: Readonly<Record<WebhookKind, string>> = {

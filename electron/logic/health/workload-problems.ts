@@ -2,11 +2,11 @@
 
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import { listMessages } from '#contract/caveat'
-import type { Connector, ConnectorTask } from '#contract/services/connect'
-import type { FlowProblem } from '#contract/services/flow'
-import type { GroupDetail } from '#contract/services/groups'
-import type { KsqlQuery } from '#contract/services/ksql'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { Connector, ConnectorTask } from '#contract/kafka/connect'
+import type { FlowProblem } from '#contract/kafka/flow'
+import type { GroupDetail } from '#contract/kafka/groups'
+import type { KsqlQuery } from '#contract/kafka/ksql'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 
 /** The usual names of topics for records that a consumer has given up on. */
 export const DEAD_LETTER_TOPIC_PATTERN =

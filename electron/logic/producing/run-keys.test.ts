@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RunKeys } from '#contract/services/producing'
+import type { RunKeys } from '#contract/kafka/producing'
 import { generateRunKey } from './run-keys.ts'
 
 function countKeys(distribution: RunKeys['distribution'], keyCount: number): Map<string | null, number> {

@@ -1,4 +1,4 @@
-import type { PayloadInput, RunKeys } from '#contract/services/producing'
+import type { PayloadInput, RunKeys } from '#contract/kafka/producing'
 import { type TemplateContext, TemplateRandom } from './template.ts'
 
 /** A salt that makes the random keys independent of the random values in templates. */

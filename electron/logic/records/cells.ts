@@ -3,7 +3,7 @@
 import { removeByteMarks } from '#broker/data/paths/byte-marks'
 import type { JsonChild, JsonType } from '#broker/data/paths/json-outline'
 import { ValueView } from '#broker/data/paths/value-view'
-import type { PayloadPreview, RecordPreview } from '#contract/services/messages'
+import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import { pathText } from '../filter/condition.ts'
 
 /** A key or value, whole or only its beginning. */

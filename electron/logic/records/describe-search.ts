@@ -1,5 +1,5 @@
 import { formatNames } from '#broker/data/text/format-names'
-import type { SendBackPlan } from '#contract/services/recovery'
+import type { SendBackPlan } from '#contract/kafka/recovery'
 
 const MAX_NAMED_TOPICS = 10
 

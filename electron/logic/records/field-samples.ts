@@ -12,7 +12,7 @@ import {
 import { ANY_CHILD, isIndex } from '#broker/data/paths/value-view'
 import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from '#broker/data/paths/wrappers'
 import { findNearestName } from '#broker/data/text/nearest-name'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 
 /** A field of the sampled records. */
 export interface FieldSample {

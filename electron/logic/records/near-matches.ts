@@ -3,7 +3,7 @@
 import { ANY_CHILD } from '#broker/data/paths/value-view'
 import { OPERATIONS, openEnvelope } from '#broker/data/paths/wrappers'
 import type { CallOptions } from '#contract/define'
-import type { RecordPreview, ScanEvent, ScanInput, TopicsScan } from '#contract/services/messages'
+import type { RecordPreview, ScanEvent, ScanInput, TopicsScan } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 import { toRecordFilter } from '../filter/condition.ts'

@@ -5,7 +5,7 @@
 
 import { plural } from '#broker/data/text/format-number'
 import { readWholeNumber } from '#broker/data/text/read-amount'
-import type { ScanEnd, ScanRange, SeekPosition } from '#contract/services/messages'
+import type { ScanEnd, ScanRange, SeekPosition } from '#contract/kafka/messages'
 import { type Range, WHOLE_LOG } from '#contract/types/condition'
 import type { Int64 } from '#contract/values'
 import { parseEndTime, parsePastTime, type TimeContext } from '../filter/parse-time.ts'

@@ -1,4 +1,4 @@
-import type { RecordPreview, ScanInput } from '#contract/services/messages'
+import type { RecordPreview, ScanInput } from '#contract/kafka/messages'
 
 type Row = Pick<RecordPreview, 'topic' | 'partition' | 'offset' | 'timestampMs'>
 

@@ -1,7 +1,7 @@
 /** Builds the scan request from the filter and range settings of the message browser (`MessagesView`). */
 
-import { type TopicsScan } from '#contract/services/messages'
-import { isFiltered, MAX_CONDITIONS, type MessagesView } from '#contract/services/views'
+import { isFiltered, MAX_CONDITIONS, type MessagesView } from '#contract/app/views'
+import { type TopicsScan } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { RecordFilter } from '#contract/types/record-filter'

@@ -1,5 +1,5 @@
 /** A scan reads a list of topics. These functions convert between that list and its single topics. */
-import type { ScanInput, ScannedLog, ScanRange, TopicsScan } from '#contract/services/messages'
+import type { ScanInput, ScannedLog, ScanRange, TopicsScan } from '#contract/kafka/messages'
 
 /** Returns the scan of one topic as a list of one, and a list as it is. */
 export function toTopicsScan(input: ScanInput | TopicsScan): TopicsScan {

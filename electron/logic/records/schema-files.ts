@@ -1,6 +1,6 @@
 /** Collects the files of a schema that the user chooses for payloads without a schema id. */
 import { AppError } from '#contract/errors'
-import type { SchemaVersion } from '#contract/services/schemas'
+import type { SchemaVersion } from '#contract/kafka/schemas'
 import { MAX_SCHEMA_FILE_CHARACTERS, MAX_SCHEMA_FILES, SchemaFiles } from '#contract/types/proto-schema'
 
 /** @throws AppError with code `invalid-input` if the files exceed the limits. */

@@ -3,7 +3,7 @@
 import { plural } from '#broker/data/text/format-number'
 import { advice, type Caveat } from '#contract/caveat'
 import type { CallOptions } from '#contract/define'
-import type { RecordPreview, ScanInput, TopicsScan } from '#contract/services/messages'
+import type { RecordPreview, ScanInput, TopicsScan } from '#contract/kafka/messages'
 import type { FilterTarget, RecordFilter } from '#contract/types/record-filter'
 import { targetText } from '../filter/condition.ts'
 import { compileFieldPredicate } from '../filter/field-path.ts'

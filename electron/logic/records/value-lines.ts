@@ -1,5 +1,5 @@
 import { assert } from '#broker/base/assert'
-import type { LinesEvent, WholeRecord } from '#contract/services/messages'
+import type { LinesEvent, WholeRecord } from '#contract/kafka/messages'
 import { LINE_FEED } from './line-bytes.ts'
 
 type ValueRecord = Pick<WholeRecord, 'topic' | 'partition' | 'offset' | 'value'> & {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { DEFAULT_VIEW } from '#contract/services/views'
+import { DEFAULT_VIEW } from '#contract/app/views'
 import { parseTime } from '../filter/parse-time.ts'
 import { parseViewFile, toSavedSearch } from './view-file.ts'
 

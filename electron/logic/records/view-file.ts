@@ -1,8 +1,8 @@
 /** The file in which a saved view goes to a colleague. */
 
 import { z } from 'zod'
+import { type MessagesView, SavedView } from '#contract/app/views'
 import { AppError } from '#contract/errors'
-import { type MessagesView, SavedView } from '#contract/services/views'
 import { parseJsonFile } from '../files/text-file.ts'
 import { convertCondition, convertRange, pinTime } from '../filter/pinned-time.ts'
 

@@ -1,5 +1,5 @@
 /** Decides how the editor and the command send the statements of a script. */
-import type { KsqlStep } from '#contract/services/ksql'
+import type { KsqlStep } from '#contract/kafka/ksql'
 
 /** Joins neighbouring changes into one step, so that a script with many INSERTs needs one request. */
 export function joinChanges(steps: readonly KsqlStep[]): KsqlStep[] {

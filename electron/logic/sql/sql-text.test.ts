@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { SavedQueryName } from '#contract/services/sql'
+import { SavedQueryName } from '#contract/kafka/sql'
 import { findSqlParameters, formatRowAsJson, splitSqlStatements } from './sql-text.ts'
 
 it('splits statements at semicolons, except inside literals and comments', () => {

@@ -2,7 +2,7 @@
 
 import { jsonStringsOr } from '#broker/data/paths/json-tokens'
 import { type CsvForm, formatCsvText } from '#broker/data/text/csv-text'
-import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 
 /** A part of an SQL text and its position. `start` is inclusive and `end` is exclusive. */
 export interface SqlSpan {

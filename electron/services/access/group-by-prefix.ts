@@ -1,4 +1,4 @@
-import type { AccessRow } from '#contract/services/access'
+import type { AccessRow } from '#contract/kafka/access'
 
 export type NamedRights = Pick<AccessRow, 'name' | 'operations'>
 

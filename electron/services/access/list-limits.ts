@@ -1,6 +1,6 @@
 import { plural } from '#broker/data/text/format-number'
 import { type ListSubject, selectCaveats } from '#contract/caveat'
-import type { AccessLimit, AccessReport, Right } from '#contract/services/access'
+import type { AccessLimit, AccessReport, Right } from '#contract/kafka/access'
 import { formatPattern } from '#logic/access/access-text'
 
 type Facts = Pick<AccessReport, 'topics' | 'groups' | 'caveats' | 'clusterOperations'> & {

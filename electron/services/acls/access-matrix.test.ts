@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Acl } from '#contract/services/acls'
+import { Acl } from '#contract/kafka/acls'
 import { computeAccessMatrix } from './access-matrix.ts'
 
 it('finds the host that may read a topic among any number of hosts', () => {

@@ -7,7 +7,7 @@ import {
   type MatrixRow,
   OPERATIONS_BY_RESOURCE_TYPE,
   type OperationDecision,
-} from '#contract/services/acls'
+} from '#contract/kafka/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../../engines/cluster/rights/acl-values.ts'
 
 /** If the requested host is `*`, each host in the `ALLOW` ACLs of a principal and a resource is also checked. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { AccessCheckRequest, Acl } from '#contract/services/acls'
+import type { AccessCheckRequest, Acl } from '#contract/kafka/acls'
 import { decideAccess } from './decide-access.ts'
 
 const acl = (overrides: Partial<Acl>): Acl => ({

@@ -1,6 +1,6 @@
 /** Uses the broker's `Authorizer` class to decide whether a principal may perform an operation. */
 import { type AccessDecision, Authorizer } from '#broker/security/authorizer'
-import type { AccessCheckRequest, AccessCheckResult, Acl, ListedAcls } from '#contract/services/acls'
+import type { AccessCheckRequest, AccessCheckResult, Acl, ListedAcls } from '#contract/kafka/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../../engines/cluster/rights/acl-values.ts'
 
 /**

@@ -1,8 +1,8 @@
 /** Converts the entries of the activity log to rows of its table, and back. */
 
 import { z } from 'zod'
-import type { ActivityEntry } from '#contract/services/activity'
-import { ClusterChange } from '#contract/services/changes'
+import type { ActivityEntry } from '#contract/app/activity'
+import { ClusterChange } from '#contract/kafka/changes'
 import { ConnectionId, Identity } from '#contract/values'
 import type { UnsettledEntry } from '../../engines/change/unsettled-log.ts'
 import type { NewActivityEntry } from '../../engines/cluster/view/cluster-access.ts'

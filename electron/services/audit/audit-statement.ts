@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { MASK } from '#broker/data/text/mask'
 import { AUDIT_OUTCOMES, type AuditRole } from '#broker/model/applications/audit'
-import type { SqlRow } from '#contract/services/sql'
+import type { SqlRow } from '#contract/kafka/sql'
 import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { SINCE_MARGIN_MS } from './audit-ranges.ts'
 import { listReadFields, type Match } from './parse-match.ts'

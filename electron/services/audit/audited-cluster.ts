@@ -1,7 +1,7 @@
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Caveat } from '#contract/caveat'
-import type { SqlProgress, SqlRow } from '#contract/services/sql'
+import type { SqlProgress, SqlRow } from '#contract/kafka/sql'
 
 export interface QueryResult {
   readonly columns: readonly { readonly name: string; readonly type: string }[]

@@ -1,7 +1,7 @@
 /** The methods of the `balancer` thread. It comes from the same build as the app, so nothing is validated. */
 import { z } from 'zod'
 import { query } from '#contract/define'
-import { type BalancePlan, type BalanceRequest, balancer } from '#contract/services/balancer'
+import { type BalancePlan, type BalanceRequest, balancer } from '#contract/kafka/balancer'
 import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
 
 export const plannerContract = {

@@ -8,7 +8,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
 import { DataDirectoryError, lockDirectory } from '#broker/system/files/directory-lock'
-import { BalanceRun, BrokerLoad, Move, Pace, Reassignment } from '#contract/services/balancer'
+import { BalanceRun, BrokerLoad, Move, Pace, Reassignment } from '#contract/kafka/balancer'
 import { ConnectionId } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 

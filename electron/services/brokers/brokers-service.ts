@@ -5,7 +5,7 @@ import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { incomplete, toFailureCaveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { Broker, ClusterSummary } from '#contract/services/brokers'
+import type { Broker, ClusterSummary } from '#contract/kafka/brokers'
 import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
 import {
   type ClusterAccess,

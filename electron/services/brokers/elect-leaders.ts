@@ -1,7 +1,7 @@
 /** Elects the preferred leader of every partition. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import { ELECTION_CONFIRMATION_TEXT } from '#contract/services/brokers'
+import { ELECTION_CONFIRMATION_TEXT } from '#contract/kafka/brokers'
 import type { ConnectionId } from '#contract/values'
 import { sentOnce } from '../../engines/change/carry-out.ts'
 import { readIdentities } from '../../engines/change/identity.ts'

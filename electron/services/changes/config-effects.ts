@@ -2,7 +2,7 @@
 import { formatNames } from '#broker/data/text/format-names'
 import { topicConfigs } from '#broker/server/config/topic-configs'
 import { AppError } from '#contract/errors'
-import type { ConfigEntry } from '#contract/services/brokers'
+import type { ConfigEntry } from '#contract/kafka/brokers'
 import type { ChangeContext } from '../../engines/change/change-handler.ts'
 import { toConfigEntries, toTopicOverrides } from '../../engines/cluster/view/config-entries.ts'
 import { findBrokerValue } from '../../engines/cluster/view/config-values.ts'

@@ -2,8 +2,8 @@
 import { z } from 'zod'
 import { AssertionError } from '#broker/base/assert'
 import { hasHidingSetting, needsDatabaseCheck } from '#broker/model/hiding-settings'
-import type { ClusterChange } from '#contract/services/changes'
-import { ServerFinding } from '#contract/services/connect'
+import type { ClusterChange } from '#contract/kafka/changes'
+import { ServerFinding } from '#contract/kafka/connect'
 import { listChangedSettings } from '#logic/connect/connector-secrets'
 import type { ChangeContext } from '../../engines/change/change-handler.ts'
 

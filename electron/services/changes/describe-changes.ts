@@ -2,7 +2,7 @@
 
 import { assert } from '#broker/base/assert'
 import type { Caveat } from '#contract/caveat'
-import { type ChangePreview, type ClusterChange, isPermanentDeletion } from '#contract/services/changes'
+import { type ChangePreview, type ClusterChange, isPermanentDeletion } from '#contract/kafka/changes'
 import { type Identity } from '#contract/values'
 import type { ChangeContext, ChangeDescription } from '../../engines/change/change-handler.ts'
 import { findReplacement, readIdentities } from '../../engines/change/identity.ts'

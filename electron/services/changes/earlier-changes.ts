@@ -1,7 +1,7 @@
 /** Finds the changes of a plan that concern the same object. Each meets the object as the earlier ones leave it. */
-import { aclKey } from '#contract/services/acls'
-import { type ClusterChange, getChangedObjectName, isPermanentDeletion } from '#contract/services/changes'
-import { entityKey } from '#contract/services/quotas'
+import { aclKey } from '#contract/kafka/acls'
+import { type ClusterChange, getChangedObjectName, isPermanentDeletion } from '#contract/kafka/changes'
+import { entityKey } from '#contract/kafka/quotas'
 
 /** Returns the earlier changes of the same object. `change` is described as if they were applied, so it needs them. */
 export function listEarlierChanges(change: ClusterChange, plan: readonly ClusterChange[]): ClusterChange[] {

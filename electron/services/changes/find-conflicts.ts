@@ -1,5 +1,5 @@
 /** Finds the undos whose object has changed since the change that they take back. */
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { CONNECTOR_MASK, listChangedSettings, STORED_SECRET } from '#logic/connect/connector-secrets'
 import type { ChangeContext, ChangeDescription, ObjectState } from '../../engines/change/change-handler.ts'
 

@@ -1,6 +1,6 @@
 /** Finds changes that Kafka accepts, but that cannot mean what was typed. They are refused, except as an undo. */
 import { KafkaError } from '#broker'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { listAclMistakes } from '#logic/access/acl-mistakes'
 import type { ChangeContext } from '../../engines/change/change-handler.ts'
 import { findConnectorMistake } from './connector-mistakes.ts'

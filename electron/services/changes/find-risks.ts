@@ -2,8 +2,8 @@
 
 import { KafkaError } from '#broker'
 import { advice, approximate, type Caveat, mergeCaveats, type WithCaveats } from '#contract/caveat'
-import type { ClusterChange } from '#contract/services/changes'
-import { expandRole } from '#contract/services/roles'
+import type { ClusterChange } from '#contract/kafka/changes'
+import { expandRole } from '#contract/kafka/roles'
 import { checkTopicName } from '#logic/changes/topic-name'
 import type { ChangeContext } from '../../engines/change/change-handler.ts'
 import { findOwnPrincipal } from '../../engines/cluster/rights/own-principal.ts'

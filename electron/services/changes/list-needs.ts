@@ -1,7 +1,7 @@
 /** The permissions that a change needs. The brokers check new topics and configs with `validateOnly` instead. */
-import { listResetPermissions } from '#contract/services/access'
-import type { ClusterChange } from '#contract/services/changes'
-import { ROLE_TOPIC } from '#contract/services/roles'
+import { listResetPermissions } from '#contract/kafka/access'
+import type { ClusterChange } from '#contract/kafka/changes'
+import { ROLE_TOPIC } from '#contract/kafka/roles'
 import { addedBy } from '#logic/changes/reassignment'
 import type { Need } from '../../engines/cluster/rights/missing-permissions.ts'
 

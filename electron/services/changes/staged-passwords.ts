@@ -1,4 +1,4 @@
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { ConnectionId } from '#contract/values'
 import { setPassword } from './handlers/user-changes.ts'
 

@@ -1,5 +1,5 @@
 /** Builds the undo of a change: before it is sent, and again when its outcome is known. */
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { ChangeContext, ChangeOutcome, ObjectState } from '../../engines/change/change-handler.ts'
 import { findDoubt, mayHaveEffect } from '../../engines/change/outcome.ts'
 import type { Step } from './describe-changes.ts'

@@ -1,7 +1,7 @@
 import type { ClientList } from '#broker/model/applications/application'
 import { isDefaultName, toApplicationName } from '#broker/model/applications/client-name'
 import { incomplete } from '#contract/caveat'
-import { type Observed } from '#contract/services/clients'
+import { type Observed } from '#contract/kafka/clients'
 import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
 import { describeSilentCoordinators } from '../../engines/cluster/view/result-caveats.ts'

@@ -5,7 +5,7 @@
  * `compare/` compares clusters and makes local copies.
  */
 import type { AppServices } from '#contract'
-import { ObjectKind } from '#contract/services/config-files'
+import { ObjectKind } from '#contract/kafka/config-files'
 import type { ConnectionId } from '#contract/values'
 import { withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
 import type { LocalCopyParts } from '../../engines/config-files/compare/local-copy.ts'

@@ -8,7 +8,7 @@ import {
 } from '#broker/ecosystem/connect/index'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { ConfigFix, Connector, ConnectorConfig, ConnectorSetting } from '#contract/services/connect'
+import type { ConfigFix, Connector, ConnectorConfig, ConnectorSetting } from '#contract/kafka/connect'
 import { CONNECTOR_MASK, STORED_SECRET } from '#logic/connect/connector-secrets'
 import type { ConnectCall } from './connect-call.ts'
 import { summarizeJava } from './java-summary.ts'

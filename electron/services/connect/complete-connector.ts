@@ -9,7 +9,7 @@ import {
   withPlanned,
 } from '#broker/ecosystem/connect/index'
 import { refusal } from '#contract/errors'
-import { ConfigCompletion, type ConnectorConfig, type OldOffsetsChoice } from '#contract/services/connect'
+import { ConfigCompletion, type ConnectorConfig, type OldOffsetsChoice } from '#contract/kafka/connect'
 import { askLoupeWorker, readHasOldOffsets } from '../../engines/cluster/connect/old-offsets.ts'
 import { openRegistry } from '../../engines/decode/open-registry.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'

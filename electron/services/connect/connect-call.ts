@@ -1,6 +1,6 @@
 import type { KafkaClient } from '#broker'
 import type { Masker } from '#broker/data/masking/masker'
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 import { CONNECTOR_MASK } from '#logic/connect/connector-secrets'
 import type { ConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
 import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'

@@ -3,7 +3,7 @@
 import { keepFirstLineOfQuotes } from '#broker/data/text/quoted-text'
 import { asSentence } from '#broker/data/text/sentence'
 import { TRACE_PHRASES } from '#broker/model/fixed-phrases'
-import type { ConfigFix, ConnectorConfig, ConnectorFailure } from '#contract/services/connect'
+import type { ConfigFix, ConnectorConfig, ConnectorFailure } from '#contract/kafka/connect'
 
 const MAX_CAUSE_CHARACTERS = 800
 

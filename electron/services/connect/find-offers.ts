@@ -1,7 +1,7 @@
 /** Finds other ways to run a config from a tutorial: on this machine's servers, or with the original connector. */
 import dns from 'node:dns/promises'
 import { toPortableConfig } from '#broker/ecosystem/connect/index'
-import type { ConfigFix, ConnectorConfig } from '#contract/services/connect'
+import type { ConfigFix, ConnectorConfig } from '#contract/kafka/connect'
 import { listChangedSettings } from '#logic/connect/connector-secrets'
 import { suggestPlugin } from '#logic/connect/tested-plugins'
 

@@ -1,7 +1,7 @@
 /** Tries each possible fix of a connector on real records, and keeps those that work. */
 
 import { plural } from '#broker/data/text/format-number'
-import type { ConfigFix, Connector, ConnectorPreview, Repair } from '#contract/services/connect'
+import type { ConfigFix, Connector, ConnectorPreview, Repair } from '#contract/kafka/connect'
 import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'

@@ -2,7 +2,7 @@
 import { formatNames } from '#broker/data/text/format-names'
 import { checkConfig, toPortableConfig } from '#broker/ecosystem/connect/index'
 import { approximate, type Caveat } from '#contract/caveat'
-import type { ConfigFix, ConnectorConfig } from '#contract/services/connect'
+import type { ConfigFix, ConnectorConfig } from '#contract/kafka/connect'
 
 export interface JavaSummary {
   readonly caveat: Caveat

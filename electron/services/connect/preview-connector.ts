@@ -19,7 +19,7 @@ import {
   type ConnectorFailure,
   type ConnectorPreview,
   PreviewStep,
-} from '#contract/services/connect'
+} from '#contract/kafka/connect'
 import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
 import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
 import { withFollowers } from '../../engines/cluster/view/followers.ts'

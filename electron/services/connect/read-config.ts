@@ -7,7 +7,7 @@ import { parseProperties } from '#broker/data/text/java-properties'
 import { readSettingValues, withoutNulls } from '#broker/ecosystem/connect/index'
 import { parseStatement, toConnectorConfig } from '#broker/ecosystem/ksql/index'
 import { AppError } from '#contract/errors'
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 import { UNRESOLVED } from '#logic/client-config/config-entries'
 import { splitShellWords } from '#logic/client-config/read-shell'
 

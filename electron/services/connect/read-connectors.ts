@@ -11,7 +11,7 @@ import {
   type ConnectorFailure,
   ConnectorHistory,
   type ConnectWorker,
-} from '#contract/services/connect'
+} from '#contract/kafka/connect'
 import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
 import { connectorPath, InfoReply } from '../../engines/cluster/connect/connect-client.ts'
 import type { ConnectCall } from './connect-call.ts'

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { advice, approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { ConnectorConfig, ConnectorSetting } from '#contract/services/connect'
+import type { ConnectorConfig, ConnectorSetting } from '#contract/kafka/connect'
 import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
 import { listRemarks, readWorkerConverters, toCaveat, toFix } from './compare-with-java.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'

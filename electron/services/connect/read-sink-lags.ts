@@ -2,7 +2,7 @@
 import { RE2JS, RE2JSException } from 're2js'
 import type { KafkaClient } from '#broker'
 import { type Figure, sumKnown, withDoubt } from '#contract/figure'
-import type { Connector } from '#contract/services/connect'
+import type { Connector } from '#contract/kafka/connect'
 import { countLogOffsets, UNKNOWN_LAG_REASON } from '#logic/health/lag'
 import { readGroupsWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
 import { readLags } from '../../engines/cluster/offsets/read-lags.ts'

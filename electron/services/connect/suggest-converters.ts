@@ -1,6 +1,6 @@
 /** Finds the converter that can read the keys or the values of a topic. */
 import { isUtf8 } from 'node:buffer'
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 
 export const CONVERTERS = {
   json: 'org.apache.kafka.connect.json.JsonConverter',

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { systemRuntime } from '#broker'
 import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
 import { startExchange } from '#broker/client/connection/sasl-login'
-import { type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/services/connections'
+import { type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { startFakeAws } from '../../testing/fake-aws.ts'
 import { buildClientAccess } from './client-access.ts'
 

@@ -12,14 +12,14 @@ import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '
 import { basicAuthorization, type HttpEndpoint } from '#broker/system/http/http-client'
 import { toTokenSource } from '#broker/system/http/to-token-source'
 import { type TokenSource } from '#broker/system/http/token-source'
-import { AppError } from '#contract/errors'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
   LOGIN_LABELS,
   NO_CONNECTION_SECURITY,
   splitConnectUrls,
-} from '#contract/services/connections'
+} from '#contract/app/connections'
+import { AppError } from '#contract/errors'
 import type { KubernetesSettings } from '#contract/types/kubernetes'
 import { listLocalActions } from '#logic/connections/local-actions'
 import { CREDENTIAL_LABELS } from '#logic/connections/token-presets'

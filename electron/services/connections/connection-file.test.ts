@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { NO_CONNECTION_SECURITY } from '#contract/services/connections'
+import { NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { decodeConnections } from './connection-file.ts'
 
 const CONNECTION = {

@@ -5,8 +5,8 @@
 
 import { z } from 'zod'
 import { splitUrls } from '#broker/model/split-urls'
+import { ConnectionInput, ConnectionSecrets, ConnectionSecurity } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import { ConnectionInput, ConnectionSecrets, ConnectionSecurity } from '#contract/services/connections'
 import { parseJsonFile } from '#logic/files/text-file'
 import { MAX_PROFILES } from '../../store/profile-store.ts'
 

@@ -1,6 +1,6 @@
 import { Listeners } from '#broker/model/listeners'
-import type { SilentBroker } from '#contract/services/brokers'
-import type { ConnectionState } from '#contract/services/connections'
+import type { ConnectionState } from '#contract/app/connections'
+import type { SilentBroker } from '#contract/kafka/brokers'
 import type { ConnectionId } from '#contract/values'
 import { watchEvents } from '../../runtime/watch.ts'
 import { createIdleState } from './open-client.ts'

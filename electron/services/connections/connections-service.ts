@@ -10,14 +10,14 @@ import { describeError } from '#broker/base/logger'
 import { forgetAccessTokens } from '#broker/system/http/access-token'
 import type { HttpEndpoint } from '#broker/system/http/http-client'
 import type { AppServices } from '#contract'
-import { AppError } from '#contract/errors'
 import {
   type ConnectionProfile,
   type ConnectionSecrets,
   getClientConfigFolder,
   SecretName,
-} from '#contract/services/connections'
-import type { MaskingRules } from '#contract/services/settings'
+} from '#contract/app/connections'
+import type { MaskingRules } from '#contract/app/settings'
+import { AppError } from '#contract/errors'
 import type { ConnectionTraffic } from '#contract/types/traffic'
 import { type ConnectionId, fromAssistantId, isLocalId, withoutVariant } from '#contract/values'
 import { ConnectAccess } from '../../engines/cluster/connect/connect-access.ts'

@@ -8,8 +8,8 @@ import {
   type ConnectionProfile,
   type ConnectionState,
   NO_CONNECTION_SECURITY,
-} from '#contract/services/connections'
-import type { MaskingRules } from '#contract/services/settings'
+} from '#contract/app/connections'
+import type { MaskingRules } from '#contract/app/settings'
 import type { ConnectionId } from '#contract/values'
 import type { KeptBatches } from '../../engines/cluster/fetching/kept-batches.ts'
 import type { RecordActivity, RecordAhead } from '../../engines/cluster/view/cluster-access.ts'

@@ -1,7 +1,7 @@
 import { unescape } from 'node:querystring'
 import { splitUrls } from '#broker/model/split-urls'
+import type { ConnectionInput } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import type { ConnectionInput } from '#contract/services/connections'
 
 type Settings = Pick<ConnectionInput, 'schemaRegistry' | 'security' | 'secrets'>
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { AttachInput, NO_CONNECTION_SECURITY } from '#contract/services/connections'
+import { AttachInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { ConnectionId, toSampledId } from '#contract/values'
 import { TemporaryConnections } from './temporary-connections.ts'
 

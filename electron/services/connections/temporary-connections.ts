@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import { BoundedCache } from '#broker/base/bounded-cache'
-import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/services/connections'
-import { GuardMode, splitConnectUrls } from '#contract/services/connections'
+import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/app/connections'
+import { GuardMode, splitConnectUrls } from '#contract/app/connections'
 import { ConnectionId, LOCAL_CONNECTION_ID, OTHER_LOGIN_MARK } from '#contract/values'
 import { listServers } from '#logic/connections/list-servers'
 import { findStrictestProfile } from '#logic/connections/strictest-profile'

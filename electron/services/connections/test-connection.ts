@@ -21,7 +21,7 @@ import {
   type ConnectionSecurity,
   LOGIN_LABELS,
   type SaslMechanism,
-} from '#contract/services/connections'
+} from '#contract/app/connections'
 import type { SuppliedSetting, TestStep } from '#contract/types/connection-checks'
 import { describeSuppliedSettings } from '#logic/client-config/supplied-settings'
 import { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'

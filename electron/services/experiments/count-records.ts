@@ -1,5 +1,5 @@
 /** Compares what the producer was told with what the log contains. */
-import { type RunResult, TIMELINE_STEP_MS } from '#contract/services/experiments'
+import { type RunResult, TIMELINE_STEP_MS } from '#contract/kafka/experiments'
 
 export interface TrackedRecord {
   readonly sentAtMs: number

@@ -1,7 +1,7 @@
 /** The thread of one run. The nodes of its cluster are its child threads, so they end with it. */
 import { describeError } from '#broker/base/logger'
 import { runWorker } from '#broker/system/threads/run-worker'
-import type { RunResult } from '#contract/services/experiments'
+import type { RunResult } from '#contract/kafka/experiments'
 import { type RunProgress, type RunRequest, runLoad } from './run-load.ts'
 
 export type RunMessage = RunProgress | { readonly result: RunResult } | { readonly error: string }

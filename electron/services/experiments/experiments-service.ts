@@ -10,12 +10,7 @@ import { Listeners } from '#broker/model/listeners'
 import { startWorker } from '#broker/system/threads/start-worker'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import {
-  type Experiment,
-  ExperimentReport,
-  MAX_REPORTS,
-  type RunResult,
-} from '#contract/services/experiments'
+import { type Experiment, ExperimentReport, MAX_REPORTS, type RunResult } from '#contract/kafka/experiments'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { APP_WORKERS } from '../../runtime/app-workers.ts'
 import type { JobContext, JobRunner } from '../../runtime/job-runner.ts'

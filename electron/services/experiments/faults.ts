@@ -1,6 +1,6 @@
 /** The faults of an experiment. Broker 1 leads the partition, and the brokers 2 and 3 follow. */
 import type { LocalCluster } from '#broker'
-import type { Fault } from '#contract/services/experiments'
+import type { Fault } from '#contract/kafka/experiments'
 
 interface FaultPlan {
   readonly text: string

@@ -3,7 +3,7 @@ import { type KafkaClient, KafkaError, startCluster, systemRuntime } from '#brok
 import { delay } from '#broker/base/clock'
 import { SECOND_MS } from '#broker/base/units'
 import { metadata as metadataApi } from '#broker/protocol/generated/metadata'
-import type { Experiment, Load, RunResult } from '#contract/services/experiments'
+import type { Experiment, Load, RunResult } from '#contract/kafka/experiments'
 import { countRecords, findOutages } from './count-records.ts'
 import { FAULTS, heal } from './faults.ts'
 import { openClient, TOPIC, Workload } from './workload.ts'

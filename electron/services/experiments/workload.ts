@@ -3,7 +3,7 @@ import { KafkaClient, KafkaError, type Producer, systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
-import type { Load } from '#contract/services/experiments'
+import type { Load } from '#contract/kafka/experiments'
 import type { TrackedRecord } from './count-records.ts'
 
 export const TOPIC = 'experiment'

@@ -1,11 +1,11 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
 
 import type { Application } from '#broker/model/applications/application'
-import { COPY_ID_PREFIX } from '#contract/services/copy'
-import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/services/flow'
-import type { GroupDetail } from '#contract/services/groups'
-import type { KsqlQuery, KsqlSource } from '#contract/services/ksql'
-import { queryNameOf } from '#contract/services/ksql'
+import { COPY_ID_PREFIX } from '#contract/kafka/copy'
+import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/kafka/flow'
+import type { GroupDetail } from '#contract/kafka/groups'
+import type { KsqlQuery, KsqlSource } from '#contract/kafka/ksql'
+import { queryNameOf } from '#contract/kafka/ksql'
 import { VERDICT_LABELS } from '#contract/types/verdict'
 import { capitalize } from '#logic/health/forecast-text'
 import { findQueryProblem, findStreamsProblem, type QueryHealth } from '#logic/health/workload-problems'

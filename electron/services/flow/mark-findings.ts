@@ -1,5 +1,5 @@
-import type { FlowNode } from '#contract/services/flow'
-import type { AttentionItem } from '#contract/services/health'
+import type { FlowNode } from '#contract/kafka/flow'
+import type { AttentionItem } from '#contract/kafka/health'
 
 const LABELS: Readonly<Record<string, string>> = {
   deadLetters: 'Gets dead letters',

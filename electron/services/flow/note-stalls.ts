@@ -1,7 +1,7 @@
 /** Says that a trace is waiting if it makes no progress, as when the link drops before any read has begun. */
 
 import type { Clock } from '#broker/base/clock'
-import type { TraceEvent } from '#contract/services/flow'
+import type { TraceEvent } from '#contract/kafka/flow'
 
 const STALL_MS = 5_000
 const NOTE = 'Waiting for the cluster to answer. The trace continues when it does.'

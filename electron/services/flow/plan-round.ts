@@ -4,7 +4,7 @@
  * keep the other from being read.
  */
 import { MIB } from '#broker/base/units'
-import type { ScanRange } from '#contract/services/messages'
+import type { ScanRange } from '#contract/kafka/messages'
 import type { SearchBudget } from '#contract/types/search-plan'
 import { countOffsets } from '../../engines/read/scan-ranges.ts'
 

@@ -3,7 +3,7 @@
 import { partitionKey } from '#broker/base/partition-key'
 import type { Runtime } from '#broker/base/runtime'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { ScanRange } from '#contract/services/messages'
+import type { ScanRange } from '#contract/kafka/messages'
 import { readOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
 import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
 import type { OffsetSource } from '../../engines/cluster/view/outage.ts'

@@ -7,7 +7,7 @@ import { partitionKey } from '#broker/base/partition-key'
 import { explainCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { withDoubt } from '#contract/figure'
-import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#contract/services/groups'
+import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#contract/kafka/groups'
 import { sumPartitionLags } from '#logic/health/lag'
 import {
   COORDINATOR_TIMEOUT_MS,

@@ -6,7 +6,7 @@ import { asSentence } from '#broker/data/text/sentence'
 import type { AppServices } from '#contract'
 import { type Caveat, explainCaveats, incomplete, toFailureCaveat } from '#contract/caveat'
 import { unknownFigure, withDoubt } from '#contract/figure'
-import type { GroupSummary } from '#contract/services/groups'
+import type { GroupSummary } from '#contract/kafka/groups'
 import { computeGroupDetailMs } from '#logic/connections/refresh-pace'
 import { UNKNOWN_LAG_REASON } from '#logic/health/lag'
 import {

@@ -3,7 +3,7 @@
 import type { Admin, KafkaClient, KafkaError } from '#broker'
 import { asSentence } from '#broker/data/text/sentence'
 import { mergeCaveats, toFailureCaveat } from '#contract/caveat'
-import type { AttentionItem } from '#contract/services/health'
+import type { AttentionItem } from '#contract/kafka/health'
 import { findStreamsProblem } from '#logic/health/workload-problems'
 import { COORDINATOR_TIMEOUT_MS } from '../../engines/cluster/offsets/group-offsets.ts'
 import { isRefusal } from '../../engines/cluster/rights/refusals.ts'

@@ -2,7 +2,7 @@
 
 import type { AppServices } from '#contract'
 import { advice, type Caveat } from '#contract/caveat'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 import { type ConnectionId, fromAssistantId, isLocalId } from '#contract/values'
 import { findAttentionItems, findUnknownDelays } from '#logic/health/attention'
 import { downControllersIfQuorumLost, markDownBrokers } from '#logic/health/down-nodes'

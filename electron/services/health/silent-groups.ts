@@ -1,7 +1,7 @@
 /** The groups of a coordinator that does not answer have no samples and no verdict, so health reports their lag itself. */
 import type { Clock } from '#broker/base/clock'
 import { formatFigure, numberOf, withDoubt } from '#contract/figure'
-import type { AttentionItem } from '#contract/services/health'
+import type { AttentionItem } from '#contract/kafka/health'
 import { toGroupItemId, toSilentItemId } from '#logic/health/attention'
 import { explainLoggedLag, readLoggedGroups } from '../../engines/cluster/offsets/logged-groups.ts'
 import { readLags } from '../../engines/cluster/offsets/read-lags.ts'

@@ -18,7 +18,7 @@ import { describeClientQuotas } from '#broker/protocol/generated/describe-client
 import { describeConfigs } from '#broker/protocol/generated/describe-configs'
 import { metadata } from '#broker/protocol/generated/metadata'
 import { errorNameOf } from '#broker/protocol/kafka-error'
-import type { AttentionItem } from '#contract/services/health'
+import type { AttentionItem } from '#contract/kafka/health'
 import { formatRoughDuration } from '#logic/health/forecast-text'
 import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 import { JsonStore } from '../../store/json-store.ts'

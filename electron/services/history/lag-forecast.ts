@@ -1,5 +1,5 @@
 /** Decides how the lag of a group develops. All pages show this one forecast. */
-import type { LagForecast } from '#contract/services/history'
+import type { LagForecast } from '#contract/kafka/history'
 
 /** The forecast uses this many of the latest samples: one minute, unless the cluster is sampled less often. */
 export const FORECAST_SAMPLE_COUNT = 7

@@ -1,5 +1,5 @@
 /** The periods in which a group had the same members. */
-import type { MemberSpan } from '#contract/services/history'
+import type { MemberSpan } from '#contract/kafka/history'
 import type { StoredMemberSpan } from './history-store.ts'
 import { MAX_GAP_MS, membershipKey } from './sampler.ts'
 

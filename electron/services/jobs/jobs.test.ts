@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
-import type { Job } from '#contract/services/jobs'
+import type { Job } from '#contract/app/jobs'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import type { NewActivityEntry } from '../../engines/cluster/view/cluster-access.ts'
 import { JobManager, MAX_RUNNING_JOBS } from './jobs.ts'

@@ -1,7 +1,7 @@
 /** Where the settings of a local cluster are stored, and which settings it may have. */
 import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker'
 import { AppError } from '#contract/errors'
-import type { LocalClusterSettings, PortOwner } from '#contract/services/local-cluster'
+import type { LocalClusterSettings, PortOwner } from '#contract/kafka/local-cluster'
 import type { SettingsStore } from '../../store/settings-store.ts'
 
 const MAX_PORT = 65_535

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import type { LocalCluster } from '#broker'
 import type { DeploymentAccess } from '#broker/launch/deployment'
-import type { LocalClusterStatus, LocalNode } from '#contract/services/local-cluster'
+import type { LocalClusterStatus, LocalNode } from '#contract/kafka/local-cluster'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 
 /** The part of a status that a `ClusterHost` knows. */

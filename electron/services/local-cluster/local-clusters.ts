@@ -18,7 +18,7 @@ import {
   type PortChoice,
   type PortOwner,
   type Project,
-} from '#contract/services/local-cluster'
+} from '#contract/kafka/local-cluster'
 import { DEFAULT_REMOTE_TIER } from '#contract/types/remote-tier'
 import { ConnectionId, LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
 import type { LocalConnection } from '../../engines/cluster/view/local-connection.ts'

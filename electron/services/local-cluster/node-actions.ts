@@ -3,7 +3,7 @@ import type { LocalCluster } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
 import { AppError } from '#contract/errors'
-import type { NodeAction } from '#contract/services/local-cluster'
+import type { NodeAction } from '#contract/kafka/local-cluster'
 import { withClusterErrors } from './with-cluster-errors.ts'
 
 export const DATA_IN_USE =

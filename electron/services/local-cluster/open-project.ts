@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { NEWEST_RELEASE } from '#broker'
 import { AppError } from '#contract/errors'
-import { MAX_LOCAL_NAME_CHARACTERS, type Project } from '#contract/services/local-cluster'
+import { MAX_LOCAL_NAME_CHARACTERS, type Project } from '#contract/kafka/local-cluster'
 import { resolveProjectFolder } from '../../platform/project-folder.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
 import { readProjectFiles } from './project-files.ts'

@@ -3,7 +3,7 @@ import { type ContainerOptions, KAFKA_RELEASES, NEWEST_RELEASE, NodeStartError }
 import { describeError } from '#broker/base/logger'
 import { isPortInUse } from '#broker/system/ports/claim-port'
 import { AppError } from '#contract/errors'
-import type { LocalClusterSettings, Project } from '#contract/services/local-cluster'
+import type { LocalClusterSettings, Project } from '#contract/kafka/local-cluster'
 import type { DeploymentSource } from '../../engines/project/read-deployment.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { listFilePorts } from './kept-ports.ts'

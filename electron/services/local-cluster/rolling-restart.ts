@@ -9,7 +9,7 @@ import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { waitUntil } from '#broker/base/wait-until'
 import { AppError } from '#contract/errors'
-import type { RollingRestart } from '#contract/services/local-cluster'
+import type { RollingRestart } from '#contract/kafka/local-cluster'
 import type { ClusterHost } from './cluster-host.ts'
 
 /** How long to wait for all replicas to be in sync, before and after each broker restart. */

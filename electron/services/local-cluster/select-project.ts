@@ -1,6 +1,6 @@
 /** Decides which stored cluster the files of a project mean. */
 import fs from 'node:fs'
-import type { Project } from '#contract/services/local-cluster'
+import type { Project } from '#contract/kafka/local-cluster'
 import type { ConnectionId } from '#contract/values'
 import { splitProjectPath } from '../../platform/project-folder.ts'
 import { toKeptDataId } from '../../store/migrate-kept-data.ts'

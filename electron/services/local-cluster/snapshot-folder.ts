@@ -9,7 +9,7 @@ import { z } from 'zod'
 import type { LocalCluster } from '#broker'
 import { renameSync } from '#broker/system/files/held-files'
 import { AppError } from '#contract/errors'
-import { ClusterSnapshot, MAX_CLUSTER_SNAPSHOTS, SnapshotId } from '#contract/services/local-cluster'
+import { ClusterSnapshot, MAX_CLUSTER_SNAPSHOTS, SnapshotId } from '#contract/kafka/local-cluster'
 import type { JobContext } from '../../runtime/job-runner.ts'
 import { copyFiles } from './copy-files.ts'
 

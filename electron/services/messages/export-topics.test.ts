@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import type { ReadEvent } from '#contract/services/messages'
+import type { ReadEvent } from '#contract/kafka/messages'
 import { RecordFilter } from '#contract/types/record-filter'
 import { exportTopics } from './export-topics.ts'
 

@@ -5,7 +5,7 @@ import type { z } from 'zod'
 import { rename } from '#broker/system/files/held-files'
 import type { Caveat } from '#contract/caveat'
 import { listChoices } from '#contract/errors'
-import type { messages, ReadEvent } from '#contract/services/messages'
+import type { messages, ReadEvent } from '#contract/kafka/messages'
 import type { RecordFilter } from '#contract/types/record-filter'
 import {
   CSV_HEADER,

@@ -14,7 +14,7 @@ import type {
   SchemaKey,
   TopicsScan,
   ValueChunk,
-} from '#contract/services/messages'
+} from '#contract/kafka/messages'
 import type { DeclaredField } from '#contract/types/declared-field'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'

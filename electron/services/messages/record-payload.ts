@@ -12,7 +12,7 @@ import {
   type Payload,
   type PayloadSchema,
   VALUE_CHUNK_BYTES,
-} from '#contract/services/messages'
+} from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { looksLikeXml } from '#logic/records/xml-text'
 import { decodeAs, encodeAs, openSchemaFiles } from '../../engines/decode/payload-format.ts'

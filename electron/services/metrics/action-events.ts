@@ -1,5 +1,5 @@
-import type { ActivityEntry } from '#contract/services/activity'
-import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/services/metrics'
+import type { ActivityEntry } from '#contract/app/activity'
+import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/kafka/metrics'
 
 type Change = Pick<ActivityEntry, 'timeMs' | 'action' | 'objectName'>
 

@@ -2,7 +2,7 @@
 
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
-import type { MetricEvent } from '#contract/services/metrics'
+import type { MetricEvent } from '#contract/kafka/metrics'
 import type { MetricId } from '#contract/types/metric-catalog'
 import { countLogOffsets } from '#logic/health/lag'
 import type { UncommittedPartition } from '../../engines/cluster/offsets/uncommitted.ts'

@@ -3,7 +3,7 @@
  * itself. It performs no I/O.
  */
 import { assert } from '#broker/base/assert'
-import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/services/metrics'
+import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/kafka/metrics'
 import { combineValues, resolveMetricDefinition } from '#contract/types/metric-catalog'
 import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'
 import { PROBLEMS_METRIC } from './problem-samples.ts'

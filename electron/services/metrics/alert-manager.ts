@@ -2,7 +2,7 @@
 
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import type { AlertRule } from '#contract/services/metrics'
+import type { AlertRule } from '#contract/kafka/metrics'
 import type { ConnectionId } from '#contract/values'
 import { type AlertChange, AlertChecker } from './alert-checker.ts'
 import { describeAlerts } from './describe-alerts.ts'

@@ -4,8 +4,8 @@
  */
 import type { KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
-import type { GroupStats } from '#contract/services/history'
-import { METRICS_INTERVAL_MS } from '#contract/services/metrics'
+import type { GroupStats } from '#contract/kafka/history'
+import { METRICS_INTERVAL_MS } from '#contract/kafka/metrics'
 import {
   type HistorySample,
   historySamples,

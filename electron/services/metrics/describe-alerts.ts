@@ -1,4 +1,4 @@
-import { describeBound } from '#contract/services/metrics'
+import { describeBound } from '#contract/kafka/metrics'
 import { formatRoughDuration } from '#logic/health/forecast-text'
 import type { AlertChange } from './alert-checker.ts'
 import { getMetricDefinition, UNREACHABLE_METRIC } from './sample.ts'

@@ -1,5 +1,5 @@
 import type { HttpEndpoint } from '#broker/system/http/http-client'
-import type { MetricsEndpoint } from '#contract/services/metrics'
+import type { MetricsEndpoint } from '#contract/kafka/metrics'
 import type { MBeanSource } from '#contract/types/metric-catalog'
 import type { Sample } from './sample.ts'
 

@@ -13,7 +13,7 @@ import {
   type MetricEvent,
   type MetricQuery,
   type MetricSeries,
-} from '#contract/services/metrics'
+} from '#contract/kafka/metrics'
 import type { ConnectionId } from '#contract/values'
 import type { TimeRange } from '#logic/health/lag-history'
 import type { Database, SqlRow } from '../../store/database.ts'

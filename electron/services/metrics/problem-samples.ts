@@ -1,6 +1,6 @@
 /** Turns the problems of services into samples, so that an alert rule can watch them. */
 import type { Caveat } from '#contract/caveat'
-import type { AttentionItem } from '#contract/services/health'
+import type { AttentionItem } from '#contract/kafka/health'
 import type { Sample } from './sample.ts'
 
 export const PROBLEMS_METRIC = 'service_problems'

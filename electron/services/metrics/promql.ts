@@ -1,6 +1,6 @@
 /** Converts metric queries to PromQL, and alert rules to a Prometheus rule file. */
 
-import type { AlertRule, MetricQuery } from '#contract/services/metrics'
+import type { AlertRule, MetricQuery } from '#contract/kafka/metrics'
 import { hasLabelsInName, toNamePattern } from './exporter-names.ts'
 import { toPrometheusSelector } from './prometheus-reader.ts'
 import { GROUP_METRICS, getMetricDefinition } from './sample.ts'

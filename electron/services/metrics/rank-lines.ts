@@ -1,4 +1,4 @@
-import type { MetricSeries } from '#contract/services/metrics'
+import type { MetricSeries } from '#contract/kafka/metrics'
 import { findOwnerByName } from '../../engines/cluster/owners/owners.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { matchesPattern } from '#broker/data/text/list-filter'
 import { AppError } from '#contract/errors'
-import type { MetricQuery } from '#contract/services/metrics'
+import type { MetricQuery } from '#contract/kafka/metrics'
 import { type MetricDefinition, resolveMetricDefinition } from '#contract/types/metric-catalog'
 
 /**

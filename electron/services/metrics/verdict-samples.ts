@@ -1,6 +1,6 @@
 /** Turns the delay and the verdict of each group into samples, so that an alert rule can watch them. */
 import { numberOf } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 import { VERDICT_LABELS } from '#contract/types/verdict'
 import type { Sample } from './sample.ts'
 

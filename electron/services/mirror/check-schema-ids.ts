@@ -2,7 +2,7 @@
 
 import { describeError } from '#broker/base/logger'
 import { compareSchemaIds, readRegistrySettings, sampleSchemaIds } from '#broker/ecosystem/connect/index'
-import type { MirrorStatus } from '#contract/services/mirror'
+import type { MirrorStatus } from '#contract/kafka/mirror'
 import { openRegistry } from '../../engines/decode/open-registry.ts'
 import type { MirrorView } from './mirror-view.ts'
 import type { SideTopics } from './read-sides.ts'

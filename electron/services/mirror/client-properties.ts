@@ -4,7 +4,7 @@ import type { OauthLogin } from '#broker/client/connection/oauth-token'
 import { toConfluentUrl } from '#broker/client/registry/apicurio-url'
 import type { HttpEndpoint } from '#broker/system/http/http-client'
 import type { OauthClientSettings } from '#broker/system/http/token-source'
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
 
 const SECURITY_PACKAGE = 'org.apache.kafka.common.security'

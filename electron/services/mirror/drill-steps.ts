@@ -1,5 +1,5 @@
 import { systemRuntime } from '#broker'
-import type { Drill } from '#contract/services/mirror'
+import type { Drill } from '#contract/kafka/mirror'
 
 /** Returns the report with a further step. The step before it ends; a null label ends the drill. */
 export function withStep(report: Drill, label: string | null): Drill {

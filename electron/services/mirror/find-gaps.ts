@@ -3,7 +3,7 @@
 import { systemRuntime, type TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { ServerFinding } from '#contract/services/connect'
+import type { ServerFinding } from '#contract/kafka/connect'
 import { describeHeldRanges, waitForTransactions } from '../../engines/read/held-records.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { onSide, REQUEST_TIMEOUT_MS, type SideTopics } from './read-sides.ts'

@@ -1,8 +1,8 @@
 /** Groups the connectors of a worker into mirrors, and finds the connections of their clusters. */
 import { expectsMirrorRole, findMirrorRole } from '#broker/ecosystem/connect/index'
-import type { Connector, ConnectorConfig, ServerFinding } from '#contract/services/connect'
-import type { ConnectionProfile } from '#contract/services/connections'
-import type { Mirror, MirrorAddress, MirrorSide } from '#contract/services/mirror'
+import type { ConnectionProfile } from '#contract/app/connections'
+import type { Connector, ConnectorConfig, ServerFinding } from '#contract/kafka/connect'
+import type { Mirror, MirrorAddress, MirrorSide } from '#contract/kafka/mirror'
 
 export interface FoundMirror {
   readonly mirror: Mirror

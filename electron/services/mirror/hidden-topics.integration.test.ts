@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { listMessages } from '#contract/caveat'
-import type { Drill } from '#contract/services/mirror'
+import type { Drill } from '#contract/kafka/mirror'
 import {
   fillCluster,
   grant,

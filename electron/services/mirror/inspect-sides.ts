@@ -3,7 +3,7 @@
 import type { ClusterMetadata } from '#broker'
 import { findTargetProblems, toRetention } from '#broker/ecosystem/connect/index'
 import { listMessages } from '#contract/caveat'
-import type { ServerFinding } from '#contract/services/connect'
+import type { ServerFinding } from '#contract/kafka/connect'
 import { isSameCluster } from '../../engines/cluster/view/is-same-cluster.ts'
 import { checkSchemaIds } from './check-schema-ids.ts'
 import type { MirrorView } from './mirror-view.ts'

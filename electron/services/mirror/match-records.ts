@@ -1,6 +1,6 @@
 /** Pairs the records of a partition with their copies by content. It needs no offset syncs, so it trusts no mirror. */
 import { assert } from '#broker/base/assert'
-import type { Difference } from '#contract/services/mirror'
+import type { Difference } from '#contract/kafka/mirror'
 
 /** The checksums of one record. */
 export interface Fingerprint {

@@ -8,19 +8,19 @@ import { plural } from '#broker/data/text/format-number'
 import { toSiblingConfig } from '#broker/ecosystem/connect/index'
 import { MIRROR_GAP_PHRASES } from '#broker/model/fixed-phrases'
 import type { AppServices } from '#contract'
+import type { ConnectionProfile } from '#contract/app/connections'
 import { advice, incomplete, mergeCaveats } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { type ClusterChange, getConfirmationText } from '#contract/services/changes'
-import type { ServerFinding } from '#contract/services/connect'
-import type { ConnectionProfile } from '#contract/services/connections'
+import { type ClusterChange, getConfirmationText } from '#contract/kafka/changes'
+import type { ServerFinding } from '#contract/kafka/connect'
 import {
   type Drill,
   type MirrorAddress,
   type MirrorSide,
   type MirrorSpec,
   mirror as methods,
-} from '#contract/services/mirror'
+} from '#contract/kafka/mirror'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { requireAllDone } from '#logic/changes/change-results'
 import { maskSecrets } from '#logic/connect/connector-secrets'

@@ -11,7 +11,7 @@ import {
   OffsetTranslator,
 } from '#broker/ecosystem/connect/index'
 import { AppError } from '#contract/errors'
-import type { ServerFinding } from '#contract/services/connect'
+import type { ServerFinding } from '#contract/kafka/connect'
 import { ClientCache, type ThreadClient } from '../../engines/cluster/view/client-cache.ts'
 import type { MirrorCall, SideAddress } from './worker-contract.ts'
 

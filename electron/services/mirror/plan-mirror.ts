@@ -10,8 +10,8 @@ import {
   withAllowances,
 } from '#broker/ecosystem/connect/index'
 import { AppError } from '#contract/errors'
-import type { ConnectorConfig, ServerFinding } from '#contract/services/connect'
-import type { MirrorSpec } from '#contract/services/mirror'
+import type { ConnectorConfig, ServerFinding } from '#contract/kafka/connect'
+import type { MirrorSpec } from '#contract/kafka/mirror'
 import type { ConnectionId } from '#contract/values'
 import { maskSecrets } from '#logic/connect/connector-secrets'
 import type { ConnectEndpoint } from '../../engines/cluster/connect/connect-client.ts'

@@ -1,8 +1,8 @@
 /** Decides what a new mirror leaves out. In a config, an exclusion replaces the default. In the form, it adds to the default. */
 
 import { DEFAULT_EXCLUSIONS, splitList } from '#broker/ecosystem/connect/index'
-import type { ConnectorConfig } from '#contract/services/connect'
-import type { MirrorSpec } from '#contract/services/mirror'
+import type { ConnectorConfig } from '#contract/kafka/connect'
+import type { MirrorSpec } from '#contract/kafka/mirror'
 
 /** The registry, Connect and streaming SQL of the target would take copies of these topics for their own state. */
 export const SERVICE_TOPICS =

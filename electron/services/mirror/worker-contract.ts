@@ -3,8 +3,8 @@
 import { z } from 'zod'
 import { type Caveat } from '#contract/caveat'
 import { query, stream } from '#contract/define'
-import type { ConnectorConfig } from '#contract/services/connect'
-import type { Drill, MirrorPlan, MirrorStatus, Verification } from '#contract/services/mirror'
+import type { ConnectorConfig } from '#contract/kafka/connect'
+import type { Drill, MirrorPlan, MirrorStatus, Verification } from '#contract/kafka/mirror'
 import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
 
 export interface SideAddress {

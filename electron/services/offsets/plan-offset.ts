@@ -2,7 +2,7 @@
 
 import { clampInt64, type Int64, int64ToJson } from '#broker/base/int64'
 import { exactFigure, withDoubt } from '#contract/figure'
-import { boundRereadAndSkipped, type PlannedOffset } from '#contract/services/offsets'
+import { boundRereadAndSkipped, type PlannedOffset } from '#contract/kafka/offsets'
 import type { GroupPosition } from '../../engines/cluster/offsets/group-positions.ts'
 import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
 

@@ -1,6 +1,6 @@
 /** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
 import { SECOND_MS } from '#broker/base/units'
-import type { PlannedOffset, ResetStrategy } from '#contract/services/offsets'
+import type { PlannedOffset, ResetStrategy } from '#contract/kafka/offsets'
 import type { GroupState } from '../../engines/cluster/offsets/group-positions.ts'
 import { type ClusterAddress, formatKafkaCommand } from '../../engines/cluster/view/cluster-access.ts'
 

@@ -3,7 +3,7 @@ import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { MINUTE_MS } from '#broker/base/units'
 import { advice, approximate, type Caveat } from '#contract/caveat'
-import type { OffsetSnapshot } from '#contract/services/offsets'
+import type { OffsetSnapshot } from '#contract/kafka/offsets'
 import { formatOffsets } from '../../engines/cluster/offsets/change-offsets.ts'
 import type { GroupState } from '../../engines/cluster/offsets/group-positions.ts'
 

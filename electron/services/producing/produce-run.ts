@@ -7,7 +7,7 @@ import type { Producer } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { WithdrawnError } from '#broker/client/failures'
-import type { RunInput, RunSample, RunStatus } from '#contract/services/producing'
+import type { RunInput, RunSample, RunStatus } from '#contract/kafka/producing'
 import { LatencyHistogram } from './latency-histogram.ts'
 import type { RecordFactory } from './run-records.ts'
 

@@ -7,7 +7,7 @@ import { type KafkaClient, KafkaError, type Producer, type TopicMetadata } from 
 import { type Clock, delay } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
-import type { ProducedRecord, ProduceInput } from '#contract/services/producing'
+import type { ProducedRecord, ProduceInput } from '#contract/kafka/producing'
 import { RecordWrite } from '../../engines/change/record-write.ts'
 import { toAppError } from '../../engines/cluster/view/cluster-access.ts'
 import type { RecordParts } from '../../engines/write/topic-fitter.ts'

@@ -15,7 +15,7 @@ import {
   type FeedInput,
   MAX_BATCH_RECORDS,
   type PayloadInput,
-} from '#contract/services/producing'
+} from '#contract/kafka/producing'
 import { findLines } from '#logic/records/line-bytes'
 import {
   describeWriteFailure,

@@ -1,6 +1,6 @@
 /** Creates the records of a produce run from its value and header templates. */
 import type { ProducerRecord } from '#broker'
-import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/services/producing'
+import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/kafka/producing'
 import { createRunKeyInput, generateRunKey } from '#logic/producing/run-keys'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#logic/producing/template'
 import type { PayloadEncoder } from '../../engines/write/payload-encoder.ts'

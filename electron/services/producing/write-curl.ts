@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { compactJson } from '#broker/data/serde/json-text/exact-json'
 import { AppError } from '#contract/errors'
-import type { PayloadInput, ProduceInput } from '#contract/services/producing'
+import type { PayloadInput, ProduceInput } from '#contract/kafka/producing'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import { buildCurlSecurityOptions } from '../../engines/change/curl-options.ts'
 import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'

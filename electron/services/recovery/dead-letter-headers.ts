@@ -1,6 +1,6 @@
 /** The headers with which frameworks describe a dead letter. */
 import { type Int64, int64FromJson, readInt64 } from '#broker/base/int64'
-import type { DeadLetterHeaders } from '#contract/services/recovery'
+import type { DeadLetterHeaders } from '#contract/kafka/recovery'
 
 interface Convention {
   /** The headers that the framework adds. They are removed when a record is sent back. */

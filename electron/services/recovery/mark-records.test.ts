@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { listSeeds } from '#broker/testing/case-counts'
 import { Dice } from '#broker/testing/simulation/world/dice'
-import { isMarked } from '#contract/services/recovery'
+import { isMarked } from '#contract/kafka/recovery'
 import type { HeaderRow } from '../../engines/read/header-rows.ts'
 import { markRecords, outlineRecord } from './mark-records.ts'
 

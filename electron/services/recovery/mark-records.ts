@@ -3,7 +3,7 @@
  * commit, so they are the better model: what one of them has is no difference, and all later records may be broken.
  */
 import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/data/paths/json-outline'
-import type { PayloadPreview } from '#contract/services/messages'
+import type { PayloadPreview } from '#contract/kafka/messages'
 import type { HeaderRow } from '../../engines/read/header-rows.ts'
 
 /** A trait is usual if at least this share of the model has it. */

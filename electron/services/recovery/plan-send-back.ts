@@ -2,7 +2,7 @@
 import { countOf } from '#broker/base/count-of'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { SendBackPlan } from '#contract/services/recovery'
+import type { SendBackPlan } from '#contract/kafka/recovery'
 import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
 import { checkLetters, type RawLetter } from './check-letters.ts'
 import { KeyWatch } from './key-watch.ts'

@@ -2,7 +2,7 @@
 import { countOf } from '#broker/base/count-of'
 import { formatNames } from '#broker/data/text/format-names'
 import { advice, approximate, type Caveat } from '#contract/caveat'
-import type { NewerRecordChoices } from '#contract/services/recovery'
+import type { NewerRecordChoices } from '#contract/kafka/recovery'
 import type { Arrival } from './key-watch.ts'
 import { positionKey } from './sent-store.ts'
 

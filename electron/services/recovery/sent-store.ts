@@ -1,5 +1,5 @@
 /** Remembers which dead letters were sent back. */
-import type { DeadLetter } from '#contract/services/recovery'
+import type { DeadLetter } from '#contract/kafka/recovery'
 import { type ConnectionId, withoutVariant } from '#contract/values'
 import type { Database } from '../../store/database.ts'
 

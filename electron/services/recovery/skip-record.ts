@@ -5,7 +5,7 @@
 
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { listResetPermissions } from '#contract/services/access'
+import { listResetPermissions } from '#contract/kafka/access'
 import { requireResetResult, toResetInput } from '#logic/changes/single-change'
 import { toTopicKey } from '../../engines/change/identity.ts'
 import { assertGroupIsEmpty } from '../../engines/cluster/offsets/change-offsets.ts'

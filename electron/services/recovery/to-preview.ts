@@ -1,5 +1,5 @@
 /** Shortens a record for a list. */
-import type { PayloadPreview, RecordPreview } from '#contract/services/messages'
+import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import type { HeaderRow } from '../../engines/read/header-rows.ts'
 
 export function toPreview(headerRow: HeaderRow, maxCharacters: number): RecordPreview {

@@ -14,7 +14,7 @@ import {
   type CompatibilityLevelCheck,
   type CompatibilityProblem,
   MAX_PROBLEMS_PER_LEVEL,
-} from '#contract/services/schemas'
+} from '#contract/kafka/schemas'
 import { locateProblem, type ParsedJsonText, tryParseJsonText } from './locate-problem.ts'
 import type { ResolvedSchema } from './parse-schema.ts'
 import { suggestAvroFix } from './suggest-fix.ts'

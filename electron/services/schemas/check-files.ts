@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { parseSubject, qualifySubject } from '#broker/client/registry/subject-name'
 import { isBuiltInImport } from '#broker/data/serde/protobuf/parse-protobuf'
-import type { DraftCheck, SchemaFile, SchemaReference, SchemaText } from '#contract/services/schemas'
+import type { DraftCheck, SchemaFile, SchemaReference, SchemaText } from '#contract/kafka/schemas'
 import { type PendingSchemas, toDraftReferences, toVersionKey } from './parse-schema.ts'
 import { isPathOf, outlineSchema, type SchemaOutline, toContentKey } from './schema-outline.ts'
 

@@ -2,7 +2,7 @@
 
 import { type JsonNode } from '#broker/data/json/json-node'
 import { inferShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '#broker/data/serde/json-text/shape'
-import type { SchemaType } from '#contract/services/schemas'
+import type { SchemaType } from '#contract/kafka/schemas'
 
 type Scalar = 'null' | 'boolean' | 'integer' | 'number' | 'string'
 

@@ -5,7 +5,7 @@ import type { Clock } from '#broker/base/clock'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Random } from '#broker/base/random'
 import type { WithCaveats } from '#contract/caveat'
-import type { LaggingGroup } from '#contract/services/schemas'
+import type { LaggingGroup } from '#contract/kafka/schemas'
 import { GroupId } from '#contract/values'
 import {
   computeLag,

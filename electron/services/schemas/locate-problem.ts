@@ -4,7 +4,7 @@ import { getJsonProperty, type JsonNode, positionAt } from '#broker/data/json/js
 import { PayloadError } from '#broker/data/payload-error'
 import { InvalidSchemaError } from '#broker/data/serde/schema-source'
 import type { VersionProblem } from '#broker/ecosystem/registry/index'
-import type { SchemaType, TextPosition } from '#contract/services/schemas'
+import type { SchemaType, TextPosition } from '#contract/kafka/schemas'
 import { nameOf, parseJsonText, splitJsonPointer } from './json-text.ts'
 import { findDeclarationOffset } from './protobuf-declarations.ts'
 

@@ -4,7 +4,7 @@ import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-n
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde/schema-source'
 import { type ParsedSchema, schemaFormats } from '#broker/ecosystem/registry/index'
 import { AppError } from '#contract/errors'
-import type { SchemaReference, SchemaText } from '#contract/services/schemas'
+import type { SchemaReference, SchemaText } from '#contract/kafka/schemas'
 import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
 
 /** A schema with the texts of all schemas that it references. */

@@ -4,7 +4,7 @@ import { getJsonProperty } from '#broker/data/json/json-node'
 import { namespaceOf, toFullName } from '#broker/data/serde/avro/parse-avro'
 import { blankComments, sortedJson, toJsonValue } from '#broker/data/serde/json-text/exact-json'
 import { walkAvroNames } from '#broker/ecosystem/registry/index'
-import type { SchemaText } from '#contract/services/schemas'
+import type { SchemaText } from '#contract/kafka/schemas'
 import { tryParseJsonText } from './locate-problem.ts'
 
 export interface SchemaOutline {

@@ -6,7 +6,7 @@
 import { z } from 'zod'
 import type { AppServices } from '#contract'
 import { query, stream } from '#contract/define'
-import { schemas } from '#contract/services/schemas'
+import { schemas } from '#contract/kafka/schemas'
 import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
 
 type Schemas = AppServices['schemas']

@@ -2,7 +2,7 @@
 import { type KafkaClient, systemRuntime } from '#broker'
 import { findTopicOfSubject } from '#broker/client/registry/subject-name'
 import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import { MAX_SAMPLED_TOPICS } from '#contract/services/schemas'
+import { MAX_SAMPLED_TOPICS } from '#contract/kafka/schemas'
 import { abortAfter } from '../../engines/cluster/view/link.ts'
 import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
 import type { PayloadPart } from '../../engines/decode/schema-payload.ts'

@@ -7,7 +7,7 @@ import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-n
 import { nullIfNotFound } from '#broker/system/http/service-error'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { schemas } from '#contract/services/schemas'
+import type { schemas } from '#contract/kafka/schemas'
 import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { type LaggingGroupsOptions, readLaggingGroups } from './lagging-groups.ts'

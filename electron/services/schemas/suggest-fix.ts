@@ -7,7 +7,7 @@ import { getJsonProperty, type JsonNode, positionAt } from '#broker/data/json/js
 import { blankComments } from '#broker/data/serde/json-text/exact-json'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde/schema-source'
 import { avroFormat, type VersionProblem } from '#broker/ecosystem/registry/index'
-import type { CompatibilityProblem } from '#contract/services/schemas'
+import type { CompatibilityProblem } from '#contract/kafka/schemas'
 import { childrenOf, nameOf } from './json-text.ts'
 import { nodeAt, type ParsedJsonText, problemSteps, translateAvroPath } from './locate-problem.ts'
 

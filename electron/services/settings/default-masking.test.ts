@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { Masker } from '#broker/data/masking/masker'
-import { MaskingRules } from '#contract/services/settings'
+import { MaskingRules } from '#contract/app/settings'
 import {
   addDefaultRules,
   DEFAULT_MASKING_RULES,

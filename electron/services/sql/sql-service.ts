@@ -10,11 +10,11 @@ import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import { GIB } from '#broker/base/units'
 import type { AppServices } from '#contract'
+import type { MaskingRules } from '#contract/app/settings'
 import { approximate, type Caveat, mergeCaveats, withSubject } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
-import type { MaskingRules } from '#contract/services/settings'
 import {
   MAX_RESULT_ROWS,
   type SqlProgress,
@@ -24,7 +24,7 @@ import {
   type SqlScope,
   SqlStatement,
   type TopicScan,
-} from '#contract/services/sql'
+} from '#contract/kafka/sql'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { withPartitioner } from '#contract/types/write-plan'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'

@@ -4,8 +4,8 @@ import { z } from 'zod'
 import { Masker } from '#broker/data/masking/masker'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
-import { ksql } from '#contract/services/ksql'
-import { DryRunEvent, Field, streamDebug } from '#contract/services/stream-debug'
+import { ksql } from '#contract/kafka/ksql'
+import { DryRunEvent, Field, streamDebug } from '#contract/kafka/stream-debug'
 import {
   createKsqlRequests,
   type Input,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { AppError } from '#contract/errors'
-import { FILE_CHUNK_BYTES } from '#contract/services/sql'
+import { FILE_CHUNK_BYTES } from '#contract/kafka/sql'
 import { writeStateFile } from './write-state-file.ts'
 
 it('discards the chunks of a file whose export was cancelled', async () => {

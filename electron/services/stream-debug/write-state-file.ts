@@ -1,8 +1,8 @@
 /** Writes the rows of a store as JSON lines. Values are texts, and the query gives them their types, so that no number is rounded. */
 import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
-import { FILE_CHUNK_BYTES, SqlColumn, SqlRow } from '#contract/services/sql'
-import type { Field } from '#contract/services/stream-debug'
+import { FILE_CHUNK_BYTES, SqlColumn, SqlRow } from '#contract/kafka/sql'
+import type { Field } from '#contract/kafka/stream-debug'
 import { quoteStringLiteral } from '#logic/sql/sql-text'
 
 /** DuckDB's decimals end here. */

@@ -1,5 +1,5 @@
 /** Parses CHANGELOG.md, which consists of `## version` headings, `### type` headings and `- entry` list items. */
-import type { ChangelogEntry } from '#contract/services/system'
+import type { ChangelogEntry } from '#contract/app/system'
 
 /**
  * Returns the versions in file order. An indented line continues the previous entry. Any other line that is not a

@@ -3,7 +3,7 @@
 import type { Clock } from '#broker/base/clock'
 import { type Caveat } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
-import { MAX_CONSUMER_GROUPS, type TopicConsumer } from '#contract/services/topics'
+import { MAX_CONSUMER_GROUPS, type TopicConsumer } from '#contract/kafka/topics'
 import { readGroupsWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
 import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
 import { findSubscribedTopics, listMemberTopics } from '../../engines/cluster/offsets/subscriptions.ts'

@@ -3,7 +3,7 @@
 import type { Clock } from '#broker/base/clock'
 import { type Caveat, explainCaveats } from '#contract/caveat'
 import { numberOf, withDoubt } from '#contract/figure'
-import type { TopicLag } from '#contract/services/topics'
+import type { TopicLag } from '#contract/kafka/topics'
 import { readOffsetsOfGroups } from '../../engines/cluster/offsets/group-offsets.ts'
 import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
 import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'

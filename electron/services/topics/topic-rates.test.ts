@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { RATE_POINTS } from '#contract/services/topics'
+import { RATE_POINTS } from '#contract/kafka/topics'
 import { computeRates } from './topic-rates.ts'
 
 const SECONDS_PER_POINT = 3_600 / RATE_POINTS

@@ -10,7 +10,7 @@ import { partitionKey } from '#broker/base/partition-key'
 import { HOUR_MS } from '#broker/base/units'
 import type { TopicPartition } from '#broker/client/client-types'
 import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import { RATE_POINTS, type TopicRates } from '#contract/services/topics'
+import { RATE_POINTS, type TopicRates } from '#contract/kafka/topics'
 import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
 import { withFollowers } from '../../engines/cluster/view/followers.ts'
 

@@ -8,7 +8,7 @@ import type { Clock } from '#broker/base/clock'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/services/topics'
+import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/kafka/topics'
 import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
 import {
   type ClusterAccess,

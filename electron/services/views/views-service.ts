@@ -6,7 +6,6 @@ import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { AppError } from '#contract/errors'
 import {
   isSameStar,
   isSameViewName,
@@ -15,7 +14,8 @@ import {
   type SavedView,
   type Star,
   ViewsAndStars,
-} from '#contract/services/views'
+} from '#contract/app/views'
+import { AppError } from '#contract/errors'
 import { ConnectionId } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 

@@ -1,7 +1,7 @@
 /** Compares Loupe's answers with the truth of a scenario. */
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 import type { PartitionVerdict, VerdictKind } from '#contract/types/verdict'
 import { BEHIND_SECONDS } from '#logic/health/lag'
 import type { Scenario } from './scenario.ts'

@@ -6,7 +6,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { AppClient } from '#contract'
-import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/services/connections'
+import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { ConnectionId } from '#contract/values'
 import { openBackend } from '../../cli/connection/backend.ts'
 import {

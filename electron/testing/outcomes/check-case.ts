@@ -1,7 +1,7 @@
 /** Makes one mutation and its undo under a fault, and compares what Loupe reports with what the witness reads. */
 import assert from 'node:assert/strict'
 import type { Random } from '#broker/base/random'
-import type { ActivityEntry } from '#contract/services/activity'
+import type { ActivityEntry } from '#contract/app/activity'
 import type { Fate } from './faulty-link.ts'
 import type { Lane } from './lane.ts'
 import { type Case, type Plan, planChange, type Report, type Scenario, toReport } from './scenario.ts'

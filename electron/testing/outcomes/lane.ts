@@ -10,7 +10,7 @@ import {
   RESOURCE,
 } from '#broker/security/acl'
 import type { AppClient } from '#contract'
-import { NO_CONNECTION_SECURITY } from '#contract/services/connections'
+import { NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { grant, PASSWORD } from '../rights/shared-cluster.ts'
 import { FaultyLink } from './faulty-link.ts'
 import type { ServiceUrls } from './witness.ts'

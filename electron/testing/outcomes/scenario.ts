@@ -1,7 +1,7 @@
 /** What the proof of outcomes knows about one mutation, and the ways to make it as the UI and the command do. */
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { ConnectionId } from '#contract/values'
 import { toReviewedChange } from '#logic/changes/change-batches'
 import type { Area, Facts, Witness } from './witness.ts'

@@ -1,7 +1,7 @@
 /** Lists the mutations of the contract that reach a cluster. Each has a scenario, or a reason why it has none. */
 import { contract } from '#contract'
 import type { Contract } from '#contract/define'
-import { ClusterChange } from '#contract/services/changes'
+import { ClusterChange } from '#contract/kafka/changes'
 import { KAFKA_SCENARIOS } from './kafka-scenarios.ts'
 import { MIRROR_SCENARIOS } from './mirror-scenarios.ts'
 import { SERVICE_SCENARIOS } from './service-scenarios.ts'

@@ -1,7 +1,7 @@
 /** A model of what changes do to a cluster. It shares no code with their handlers. */
 import assert from 'node:assert/strict'
 import { OPERATION } from '#broker/security/acl'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { CONNECTOR_MASK } from '#logic/connect/connector-secrets'
 import type { Facts } from './plain-cluster.ts'
 

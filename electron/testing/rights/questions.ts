@@ -3,7 +3,7 @@
 import { describeError } from '#broker/base/logger'
 import { contract } from '#contract'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { ConnectionId } from '#contract/values'
 import type { Backend } from '../../cli/call.ts'
 import { READ_TOOLS } from '../../cli/mcp/read-tools.ts'

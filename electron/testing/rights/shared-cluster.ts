@@ -13,7 +13,7 @@ import {
 } from '#broker/security/acl'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { AppClient } from '#contract'
-import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/services/connections'
+import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { ConnectionId } from '#contract/values'
 import type { CountingProxy } from '../counting-proxy.ts'
 

@@ -1,6 +1,6 @@
 import { useDocumentVisibility } from '@mantine/hooks'
 import { useEffect } from 'react'
-import type { DemoService } from '#contract/services/local-cluster'
+import type { DemoService } from '#contract/kafka/local-cluster'
 import { useBackgroundClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'

@@ -2,8 +2,8 @@
 
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useEffectEvent, useState } from 'react'
-import { type ConnectionProfile, splitConnectUrls } from '#contract/services/connections'
-import type { OpenRequest } from '#contract/services/system'
+import { type ConnectionProfile, splitConnectUrls } from '#contract/app/connections'
+import type { OpenRequest } from '#contract/app/system'
 import type { ConnectionId } from '#contract/values'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'

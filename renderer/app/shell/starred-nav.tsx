@@ -1,5 +1,5 @@
 import { Bookmark, Star as StarIcon, Users, X } from 'lucide-react'
-import type { Star } from '#contract/services/views'
+import type { Star } from '#contract/app/views'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useOpenViewName, useStars, useViews } from '../../domain/views/use-views.ts'
 import { cx } from '../../lib/cx.ts'

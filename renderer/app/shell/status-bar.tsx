@@ -1,6 +1,6 @@
 import { plural } from '#broker/data/text/format-number'
-import type { SilentBroker } from '#contract/services/brokers'
-import { countFiringAlerts } from '#contract/services/metrics'
+import type { SilentBroker } from '#contract/kafka/brokers'
+import { countFiringAlerts } from '#contract/kafka/metrics'
 import { findSilentBrokers, summarizeSilence } from '#logic/health/broker-problems'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { ActiveFaults } from '../../domain/clients/active-faults.tsx'

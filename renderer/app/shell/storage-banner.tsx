@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { SetAsideFile } from '#contract/services/system'
+import type { SetAsideFile } from '#contract/app/system'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { Permission } from '#contract/services/access'
+import type { Permission } from '#contract/kafka/access'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'

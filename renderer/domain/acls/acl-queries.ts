@@ -1,6 +1,6 @@
 import { queryOptions, skipToken } from '@tanstack/react-query'
 import type { AppReader } from '#contract'
-import type { AccessCheckRequest, MatrixRequest } from '#contract/services/acls'
+import type { AccessCheckRequest, MatrixRequest } from '#contract/kafka/acls'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 

@@ -8,7 +8,7 @@ import {
   type MatrixRow,
   type OperationDecision,
   toKafkaCliName,
-} from '#contract/services/acls'
+} from '#contract/kafka/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { DEFAULT_SETTINGS, type Settings } from '#contract/services/settings'
+import { DEFAULT_SETTINGS, type Settings } from '#contract/app/settings'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { streamOf } from '../../testing/stub-client.ts'
 import { useSettings } from './settings-context.tsx'

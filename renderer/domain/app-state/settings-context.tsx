@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react'
-import { DEFAULT_SETTINGS, type Settings } from '#contract/services/settings'
+import { DEFAULT_SETTINGS, type Settings } from '#contract/app/settings'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'

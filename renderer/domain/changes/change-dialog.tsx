@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { type ClusterChange, getConfirmationText, isPermanentDeletion } from '#contract/services/changes'
+import { type ClusterChange, getConfirmationText, isPermanentDeletion } from '#contract/kafka/changes'
 import { toStagedChange } from '#logic/changes/change-batches'
 import type { FormName } from '../../ui/actions/form-names.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'

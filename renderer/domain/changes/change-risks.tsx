@@ -1,6 +1,6 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { ClusterChange } from '#contract/services/changes'
+import { ClusterChange } from '#contract/kafka/changes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../caveats/caveat-notes.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'

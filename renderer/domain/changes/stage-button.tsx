@@ -1,4 +1,4 @@
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { Button } from '../../ui/button.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'

@@ -2,7 +2,7 @@
 
 import { createContext, type ReactNode, useCallback, useContext } from 'react'
 import type { AppClient } from '#contract'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'

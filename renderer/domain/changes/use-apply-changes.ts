@@ -1,5 +1,5 @@
 import { useQueryClient } from '@tanstack/react-query'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { Identity } from '#contract/values'
 import { requireAllDone } from '#logic/changes/change-results'
 import { useAction } from '../../bridge/actions/use-action.ts'

@@ -1,5 +1,5 @@
 import type { AppClient } from '#contract'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { useGuardedAction } from './guarded-action.tsx'
 import { useStagedChanges } from './staged-changes-context.tsx'
 import { useReviewedChanges } from './use-reviewed-changes.tsx'

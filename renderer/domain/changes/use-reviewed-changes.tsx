@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
-import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/services/changes'
+import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/kafka/changes'
 import type { ConnectionId } from '#contract/values'
 import { toReviewedChange } from '#logic/changes/change-batches'
 import { requireAllDone } from '#logic/changes/change-results'

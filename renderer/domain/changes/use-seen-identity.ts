@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { type ClusterChange, getChangedObjectName } from '#contract/services/changes'
+import { type ClusterChange, getChangedObjectName } from '#contract/kafka/changes'
 import type { Identity } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'

@@ -1,4 +1,4 @@
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { ConnectionId } from '#contract/values'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnection, useConnectionId } from '../connection/connection-context.tsx'

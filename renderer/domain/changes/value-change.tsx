@@ -1,5 +1,5 @@
 import { formatInteger } from '#broker/data/text/format-number'
-import type { ChangePreview } from '#contract/services/changes'
+import type { ChangePreview } from '#contract/kafka/changes'
 import { readableConfigValue } from '#logic/changes/config-units'
 import './change-preview.css'
 

@@ -3,8 +3,8 @@
  * each broker process.
  */
 
-import type { Broker } from '#contract/services/brokers'
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { Broker } from '#contract/kafka/brokers'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import { labelSilence } from '#logic/health/broker-problems'
 import type { StateTone } from '../../ui/badge.tsx'
 

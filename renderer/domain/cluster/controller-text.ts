@@ -1,4 +1,4 @@
-import type { Broker } from '#contract/services/brokers'
+import type { Broker } from '#contract/kafka/brokers'
 
 /**
  * Returns `controller 101`, or `broker 1 is the controller` if the node has both roles. Returns null while the

@@ -1,4 +1,4 @@
-import { ELECTION_CONFIRMATION_TEXT } from '#contract/services/brokers'
+import { ELECTION_CONFIRMATION_TEXT } from '#contract/kafka/brokers'
 import type { ChangeRequest } from '../changes/guarded-action.tsx'
 
 /**

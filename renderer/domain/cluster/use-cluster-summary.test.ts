@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Broker, ClusterSummary } from '#contract/services/brokers'
+import type { Broker, ClusterSummary } from '#contract/kafka/brokers'
 import { markDownBrokers } from '#logic/health/down-nodes'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 

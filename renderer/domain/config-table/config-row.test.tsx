@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ConfigEntry } from '#contract/services/brokers'
+import type { ConfigEntry } from '#contract/kafka/brokers'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { ConfigRow } from './config-row.tsx'

@@ -1,7 +1,7 @@
 import { RotateCcw } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { AppClient } from '#contract'
-import type { ConfigEntry, ConfigSource } from '#contract/services/brokers'
+import type { ConfigEntry, ConfigSource } from '#contract/kafka/brokers'
 import { readableConfigValue, readConfigValue } from '#logic/changes/config-units'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { Badge, type Tone } from '../../ui/badge.tsx'

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { matchesFilter } from '#broker/data/text/list-filter'
-import type { ConfigEntry } from '#contract/services/brokers'
+import type { ConfigEntry } from '#contract/kafka/brokers'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/fields/filter-box.tsx'
 import { Switch } from '../../ui/fields/text-field.tsx'

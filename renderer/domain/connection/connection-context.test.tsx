@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ConnectionState } from '#contract/services/connections'
+import type { ConnectionState } from '#contract/app/connections'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { type ClientOverrides, LOCAL_PROFILE, streamOf } from '../../testing/stub-client.ts'
 import { useConnection } from './connection-context.tsx'

@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { createContext, type ReactNode, useContext, useEffect, useMemo } from 'react'
 import type { AppReader } from '#contract'
-import { type ConnectionProfile, type ConnectionState, type GuardMode } from '#contract/services/connections'
+import { type ConnectionProfile, type ConnectionState, type GuardMode } from '#contract/app/connections'
 import { ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery, useContractStream } from '../../bridge/contract-requests.ts'

@@ -1,4 +1,4 @@
-import type { ConnectionProfile } from '#contract/services/connections'
+import type { ConnectionProfile } from '#contract/app/connections'
 import { createStore } from '../../lib/create-store.ts'
 
 /**

@@ -1,9 +1,4 @@
-import type {
-  ConnectionProfile,
-  ConnectionState,
-  Environment,
-  GuardMode,
-} from '#contract/services/connections'
+import type { ConnectionProfile, ConnectionState, Environment, GuardMode } from '#contract/app/connections'
 import type { StateTone } from '../../ui/badge.tsx'
 
 /** The colour of a connection. */

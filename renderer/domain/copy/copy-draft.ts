@@ -8,7 +8,7 @@ import {
   FileTarget,
   SelectedRecord,
   TopicTarget,
-} from '#contract/services/copy'
+} from '#contract/kafka/copy'
 import { Condition, Range, WHOLE_LOG } from '#contract/types/condition'
 import { ConnectionId } from '#contract/values'
 import { useOpenPage } from '../../navigation/navigation.tsx'

@@ -2,7 +2,7 @@
 
 import { useQuery } from '@tanstack/react-query'
 import { FolderOpen } from 'lucide-react'
-import type { FileTarget } from '#contract/services/copy'
+import type { FileTarget } from '#contract/kafka/copy'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

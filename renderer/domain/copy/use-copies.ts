@@ -1,4 +1,4 @@
-import type { Copy } from '#contract/services/copy'
+import type { Copy } from '#contract/kafka/copy'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 

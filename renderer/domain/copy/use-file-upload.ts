@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { fieldsOf } from '#broker/base/objects'
 import { formatPercent } from '#broker/data/text/format-number'
-import { UPLOAD_CHUNK_BYTES } from '#contract/services/copy'
+import { UPLOAD_CHUNK_BYTES } from '#contract/kafka/copy'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { readBase64 } from '../../lib/read-base64.ts'
 import { errorMessage } from '../requests/describe-error.tsx'

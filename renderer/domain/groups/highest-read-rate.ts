@@ -1,4 +1,4 @@
-import type { GroupHistoryPoint } from '#contract/services/history'
+import type { GroupHistoryPoint } from '#contract/kafka/history'
 
 /**
  * A group has a backlog if its lag exceeds the number of records that producers write in this many seconds. Such a

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { MemberSpan } from '#contract/services/history'
+import type { MemberSpan } from '#contract/kafka/history'
 import { clientsText, memberSegments, membershipChangeTimes } from './member-segments.ts'
 
 const span = (fromMs: number, toMs: number, ...clientIds: string[]): MemberSpan => ({

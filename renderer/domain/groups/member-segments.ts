@@ -1,5 +1,5 @@
 /** Computes the segments of the membership timeline from the sampled members of a group. */
-import type { MemberSpan } from '#contract/services/history'
+import type { MemberSpan } from '#contract/kafka/history'
 
 /** A period in which the group had the same client ids. */
 export interface MemberSegment {

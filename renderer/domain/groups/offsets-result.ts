@@ -1,6 +1,6 @@
 import { plural } from '#broker/data/text/format-number'
 import { AppError } from '#contract/errors'
-import type { OffsetsResult } from '#contract/services/offsets'
+import type { OffsetsResult } from '#contract/kafka/offsets'
 
 /** @throws AppError if the offset change failed for any partition. The message includes the first error. */
 export function assertAllChanged({ partitions }: Pick<OffsetsResult, 'partitions'>): void {

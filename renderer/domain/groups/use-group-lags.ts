@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import type { Figure } from '#contract/figure'
-import { MAX_SUMMARY_GROUPS } from '#contract/services/groups'
+import { MAX_SUMMARY_GROUPS } from '#contract/kafka/groups'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

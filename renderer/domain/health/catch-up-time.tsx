@@ -1,4 +1,4 @@
-import type { LagForecast } from '#contract/services/history'
+import type { LagForecast } from '#contract/kafka/history'
 import { formatRoughDuration, NO_ESTIMATE_REASONS } from '#logic/health/forecast-text'
 import { MissingValue } from '../values/values.tsx'
 

@@ -1,4 +1,4 @@
-import type { Destination } from '#contract/services/health'
+import type { Destination } from '#contract/kafka/health'
 import { isLocalId } from '#contract/values'
 import { linkTo, pageRoutes, routes, type Target } from '../../navigation/routes.ts'
 

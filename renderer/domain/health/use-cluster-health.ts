@@ -2,7 +2,7 @@
 
 import { useQuery } from '@tanstack/react-query'
 import { incomplete } from '#contract/caveat'
-import type { AlertListing } from '#contract/services/metrics'
+import type { AlertListing } from '#contract/kafka/metrics'
 import { isLocalId } from '#contract/values'
 import { findUnknownDelays, type HealthFacts } from '#logic/health/attention'
 import { useClient } from '../../bridge/client-context.tsx'

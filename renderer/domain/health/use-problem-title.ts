@@ -1,4 +1,4 @@
-import type { AttentionItem } from '#contract/services/health'
+import type { AttentionItem } from '#contract/kafka/health'
 import { formatRecentTime } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { useSettings } from '../app-state/settings-context.tsx'

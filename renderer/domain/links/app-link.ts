@@ -4,7 +4,7 @@
  */
 import { defaultParseSearch, defaultStringifySearch } from '@tanstack/react-router'
 import { z } from 'zod'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { LINK_SCHEME, MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { linkTo, type PageSearch, type Target } from '../../navigation/routes.ts'
 import { splitTopics } from '../../navigation/topic-set.ts'

@@ -2,8 +2,8 @@
 
 import { parseDurationValue } from '#broker/data/time/parse-duration'
 import { parseEpoch, parseRecordTime } from '#broker/data/time/record-time'
-import type { RecordPreview } from '#contract/services/messages'
-import { DEFAULT_VIEW, MessagesView } from '#contract/services/views'
+import { DEFAULT_VIEW, MessagesView } from '#contract/app/views'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { type Comparison, WHOLE_LOG } from '#contract/types/condition'
 import { FormatName, type PayloadFormats } from '#contract/types/payload-formats'
 import { findStartText, isWholeDay, parseComparedTime } from '#logic/filter/compared-time'

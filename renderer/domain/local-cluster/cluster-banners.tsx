@@ -5,7 +5,7 @@
 
 import { formatDuration } from '#broker/data/text/format-duration'
 import { plural } from '#broker/data/text/format-number'
-import type { BrokerRemoval, LocalClusterStatus } from '#contract/services/local-cluster'
+import type { BrokerRemoval, LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { nowMs } from '../../lib/now.ts'

@@ -1,4 +1,4 @@
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 
 /** The address on which Docker Desktop delivers connections to `host.docker.internal`. */
 export const LOOPBACK_HOST = '127.0.0.1'

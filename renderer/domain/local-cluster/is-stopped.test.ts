@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 import { isStopped } from './is-stopped.ts'
 

@@ -1,4 +1,4 @@
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 
 /** Returns true if no broker is running: the cluster was stopped, failed to start, or all its brokers stopped. */
 export function isStopped({ state, nodes }: Pick<LocalClusterStatus, 'state' | 'nodes'>): boolean {

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { formatNames } from '#broker/data/text/format-names'
 import { plural } from '#broker/data/text/format-number'
-import { type LocalNode, MAX_FREEZE_SECONDS } from '#contract/services/local-cluster'
+import { type LocalNode, MAX_FREEZE_SECONDS } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'

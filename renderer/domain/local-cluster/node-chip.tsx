@@ -1,4 +1,4 @@
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import { BrokerChip } from '../cluster/broker-chip.tsx'
 import { nodeName } from './node-name.ts'
 import '../domain.css'

@@ -3,11 +3,7 @@
  */
 
 import { type ReactNode, useState } from 'react'
-import {
-  type LocalClusterStatus,
-  type LocalNode,
-  MAX_DISK_LATENCY_MS,
-} from '#contract/services/local-cluster'
+import { type LocalClusterStatus, type LocalNode, MAX_DISK_LATENCY_MS } from '#contract/kafka/local-cluster'
 import { votersOf } from '#logic/health/down-nodes'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'

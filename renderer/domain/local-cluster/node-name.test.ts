@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import { downControllersIfQuorumLost } from '#logic/health/down-nodes'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 

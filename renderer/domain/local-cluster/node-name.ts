@@ -1,4 +1,4 @@
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 
 /** Returns a name such as `Broker 2` or `Controller 101`. */
 export function nodeName({ id, role }: Pick<LocalNode, 'id' | 'role'>): string {

@@ -1,4 +1,4 @@
-import type { LocalClusterStatus, PortChoice } from '#contract/services/local-cluster'
+import type { LocalClusterStatus, PortChoice } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'

@@ -1,5 +1,5 @@
 import { useQueryClient } from '@tanstack/react-query'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'

@@ -1,4 +1,4 @@
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import { useLocalCluster } from './local-cluster-context.tsx'
 

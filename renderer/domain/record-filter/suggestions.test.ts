@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { conditionText } from '#logic/filter/condition'
 import { findNearestField, sampleFields } from '#logic/records/field-samples'
 import { createSuggestionGroups, type Suggestion } from './suggestions.ts'

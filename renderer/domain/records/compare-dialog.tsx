@@ -1,6 +1,6 @@
 import { Fragment, useMemo } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { RecordDetail } from '#contract/services/messages'
+import type { RecordDetail } from '#contract/kafka/messages'
 import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'

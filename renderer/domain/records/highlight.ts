@@ -1,6 +1,6 @@
 /** Finds the filter matches to highlight in record keys and values. */
 
-import type { RecordMatch } from '#contract/services/messages'
+import type { RecordMatch } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'
 import { alternativesOf } from '#logic/filter/condition'
 import { findMatches, type Match, toSearchSource } from '#logic/records/text-matches'

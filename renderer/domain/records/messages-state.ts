@@ -1,7 +1,7 @@
 /** The page state of the Messages tab that Copy link also reads. */
 import { z } from 'zod'
-import { MAX_SCAN_TOPICS, type RecordPreview } from '#contract/services/messages'
-import { DEFAULT_VIEW, MessagesView, RecordLayout } from '#contract/services/views'
+import { DEFAULT_VIEW, MessagesView, RecordLayout } from '#contract/app/views'
+import { MAX_SCAN_TOPICS, type RecordPreview } from '#contract/kafka/messages'
 import { FormatName, PayloadFormats } from '#contract/types/payload-formats'
 
 /** The filter and the range. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Payload } from '#contract/services/messages'
+import type { Payload } from '#contract/kafka/messages'
 import { findRecordDifferences } from './record-differences.ts'
 
 const json = (text: string): Payload => ({

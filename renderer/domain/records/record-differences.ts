@@ -1,6 +1,6 @@
 /** Lists what differs between two stored records, which also have schemas and can be binary. */
 
-import type { Payload, RecordDetail } from '#contract/services/messages'
+import type { Payload, RecordDetail } from '#contract/kafka/messages'
 import { type FieldChange, listDifferences } from './view/list-changes.ts'
 
 type ComparedRecord = Pick<RecordDetail, 'key' | 'value' | 'headers'>

@@ -1,7 +1,7 @@
 /** The formats of topics that are read together. Those of a link belong to its tab, so that opening it changes no topic. */
 import { useMemo } from 'react'
 import type { z } from 'zod'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
 import { usePageState } from '../../navigation/page-state.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'

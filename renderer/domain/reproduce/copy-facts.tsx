@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { CopySummary } from '#contract/services/exact-copy'
+import type { CopySummary } from '#contract/kafka/exact-copy'
 import { formatCopyTest, TEST_KITS, type TestKit } from '#logic/copies/copy-test'
 import { describeCopy } from '#logic/copies/describe-copy'
 import { CopyButton } from '../../ui/copy-button.tsx'

@@ -1,5 +1,5 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { ExactCopyPlan, MaskingPreview } from '#contract/services/exact-copy'
+import type { ExactCopyPlan, MaskingPreview } from '#contract/kafka/exact-copy'
 import { describeUndecodable, formatPlace, NEVER_MASKED } from '#logic/copies/describe-copy'
 import { StateDot } from '../../ui/badge.tsx'
 import { DialogProblem } from '../../ui/dialog.tsx'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { formatBytes } from '#broker/data/text/format-bytes'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import { type ExactCopyPlan, MAX_RANGE_COUNT } from '#contract/services/exact-copy'
+import { type ExactCopyPlan, MAX_RANGE_COUNT } from '#contract/kafka/exact-copy'
 import { parseEndTime, parsePastTime } from '#logic/filter/parse-time'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import { type MaskingPreview, NO_FIELD_LABELS } from '#contract/services/exact-copy'
+import { type MaskingPreview, NO_FIELD_LABELS } from '#contract/kafka/exact-copy'
 import { arrangeFields, splitField } from '#logic/copies/describe-copy'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { StateDot } from '../../ui/badge.tsx'

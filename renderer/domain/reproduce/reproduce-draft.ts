@@ -4,7 +4,7 @@ import {
   DEFAULT_RANGE,
   type ExactCopySpec,
   type MaskingChoices,
-} from '#contract/services/exact-copy'
+} from '#contract/kafka/exact-copy'
 import { formatPlace } from '#logic/copies/describe-copy'
 import { parseEndTime, parsePastTime, type TimeContext } from '#logic/filter/parse-time'
 import { formatShellCommand } from '#logic/shell/shell-command'

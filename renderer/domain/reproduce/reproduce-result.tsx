@@ -1,6 +1,6 @@
 import { skipToken, useQuery, useQueryClient } from '@tanstack/react-query'
 import { formatInteger } from '#broker/data/text/format-number'
-import type { Job } from '#contract/services/jobs'
+import type { Job } from '#contract/app/jobs'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'

@@ -5,7 +5,7 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { AppReader } from '#contract'
 import { AppError } from '#contract/errors'
-import type { TopicDetail } from '#contract/services/topics'
+import type { TopicDetail } from '#contract/kafka/topics'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { computeDetailMs } from '#logic/connections/refresh-pace'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'

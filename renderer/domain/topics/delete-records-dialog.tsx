@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { plural } from '#broker/data/text/format-number'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { toStagedChange } from '#logic/changes/change-batches'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ChangeDialog } from '../changes/change-dialog.tsx'

@@ -1,6 +1,6 @@
 /** "Read together" opens the records of several topics in one list. */
 import { ListTree } from 'lucide-react'
-import { MAX_SCAN_TOPICS } from '#contract/services/messages'
+import { MAX_SCAN_TOPICS } from '#contract/kafka/messages'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { joinTopics } from '../../navigation/topic-set.ts'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { MAX_STATS_TOPICS, type TopicStats } from '#contract/services/topics'
+import { MAX_STATS_TOPICS, type TopicStats } from '#contract/kafka/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import {

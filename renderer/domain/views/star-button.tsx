@@ -1,5 +1,5 @@
 import { Star as StarIcon } from 'lucide-react'
-import type { Star } from '#contract/services/views'
+import type { Star } from '#contract/app/views'
 import { IconButton } from '../../ui/button.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
 import { useStars } from './use-views.ts'

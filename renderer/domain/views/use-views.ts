@@ -2,7 +2,7 @@
 
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
-import { isSameStar, type Star, type ViewsAndStars } from '#contract/services/views'
+import { isSameStar, type Star, type ViewsAndStars } from '#contract/app/views'
 import type { ConnectionId } from '#contract/values'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'

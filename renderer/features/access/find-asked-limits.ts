@@ -1,4 +1,4 @@
-import { type AccessLimit, Right } from '#contract/services/access'
+import { type AccessLimit, Right } from '#contract/kafka/access'
 
 export interface AskedRight {
   readonly ask: string

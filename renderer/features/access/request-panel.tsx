@@ -1,6 +1,6 @@
 import { Copy } from 'lucide-react'
 import { useState } from 'react'
-import type { AccessLimit } from '#contract/services/access'
+import type { AccessLimit } from '#contract/kafka/access'
 import { formatAccessRequest, type RequestFormat } from '#logic/access/access-text'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { copyText } from '../../lib/clipboard.ts'

@@ -1,4 +1,4 @@
-import { type Acl, aclKey, aclText, toKafkaCliName } from '#contract/services/acls'
+import { type Acl, aclKey, aclText, toKafkaCliName } from '#contract/kafka/acls'
 
 /** Lists the ACLs that a dialog will add or delete. */
 export function AclPreview({ label, acls }: { readonly label: string; readonly acls: readonly Acl[] }) {

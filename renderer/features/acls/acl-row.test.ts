@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Acl } from '#contract/services/acls'
+import type { Acl } from '#contract/kafka/acls'
 import { matchingAclRows, operationsText, toAclRows } from './acl-row.ts'
 
 const acl = (overrides: Partial<Acl>): Acl => ({

@@ -1,8 +1,8 @@
 /** The rows of the ACL list. ACLs that differ only in their operation share a row, if they came from the same roles. */
 
 import { matchesFilter } from '#broker/data/text/list-filter'
-import { type Acl, aclKey, resourceText, toKafkaCliName } from '#contract/services/acls'
-import type { Role } from '#contract/services/roles'
+import { type Acl, aclKey, resourceText, toKafkaCliName } from '#contract/kafka/acls'
+import type { Role } from '#contract/kafka/roles'
 
 export interface AclRow {
   readonly key: string

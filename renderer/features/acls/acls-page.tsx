@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { z } from 'zod'
 import { formatInteger } from '#broker/data/text/format-number'
-import { type ListedAcls, listPrincipals } from '#contract/services/acls'
+import { type ListedAcls, listPrincipals } from '#contract/kafka/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acls/acl-queries.ts'
 import { MissingPermissionNotice, NoAuthorizerNotice } from '../../domain/acls/acl-states.tsx'

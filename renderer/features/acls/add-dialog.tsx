@@ -9,7 +9,7 @@ import {
   resourceText,
   toKafkaCliName,
   toPrincipal,
-} from '#contract/services/acls'
+} from '#contract/kafka/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

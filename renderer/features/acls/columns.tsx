@@ -1,4 +1,4 @@
-import { ACL_WILDCARD, type Acl, hasLiteralStar, resourceNoun, resourceText } from '#contract/services/acls'
+import { ACL_WILDCARD, type Acl, hasLiteralStar, resourceNoun, resourceText } from '#contract/kafka/acls'
 import { Badge } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { textColumn } from '../../ui/data-table/text-column.tsx'

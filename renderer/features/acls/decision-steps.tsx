@@ -1,11 +1,6 @@
 import { formatNames } from '#broker/data/text/format-names'
-import {
-  type AccessCheckRequest,
-  type AccessCheckResult,
-  type Acl,
-  aclCommand,
-} from '#contract/services/acls'
-import { getClientConfigFolder } from '#contract/services/connections'
+import { getClientConfigFolder } from '#contract/app/connections'
+import { type AccessCheckRequest, type AccessCheckResult, type Acl, aclCommand } from '#contract/kafka/acls'
 import { commandConfigArgs, formatShellCommand } from '#logic/shell/shell-command'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { forOwnShell } from '../../domain/values/shell-text.ts'

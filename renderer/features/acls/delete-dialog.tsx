@@ -1,5 +1,5 @@
 import { plural } from '#broker/data/text/format-number'
-import type { Acl } from '#contract/services/acls'
+import type { Acl } from '#contract/kafka/acls'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { AclPreview } from './acl-preview.tsx'
 

@@ -5,7 +5,7 @@ import {
   OPERATIONS_BY_RESOURCE_TYPE,
   resourceNoun,
   toKafkaCliName,
-} from '#contract/services/acls'
+} from '#contract/kafka/acls'
 
 export function toOperationOptions<T extends Acl['operation']>(operations: readonly T[]) {
   return operations.map((value) => ({ value, label: toKafkaCliName(value) }))

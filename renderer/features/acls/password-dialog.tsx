@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { ScramMechanism, type ScramUser } from '#contract/services/users'
+import { ScramMechanism, type ScramUser } from '#contract/kafka/users'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'

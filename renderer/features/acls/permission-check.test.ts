@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { AccessCheckResult, Acl } from '#contract/services/acls'
+import type { AccessCheckResult, Acl } from '#contract/kafka/acls'
 import {
   checkFormFromAcl,
   decisionSteps,

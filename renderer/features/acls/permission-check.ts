@@ -10,7 +10,7 @@ import {
   resourceNoun,
   resourceText,
   toPrincipal,
-} from '#contract/services/acls'
+} from '#contract/kafka/acls'
 import { ALL_USERS, fullyOverrides } from './matrix/findings.ts'
 import { supportedOperation } from './operations.ts'
 

@@ -1,4 +1,4 @@
-import type { AccessCheckRequest, AccessCheckResult, Acl } from '#contract/services/acls'
+import type { AccessCheckRequest, AccessCheckResult, Acl } from '#contract/kafka/acls'
 
 /** The ACL change that Loupe offers for reversing the result of a permission check. */
 export interface Reversal {

@@ -3,7 +3,7 @@ import {
   type AclResourceType,
   CLUSTER_RESOURCE_NAME,
   OPERATIONS_BY_RESOURCE_TYPE,
-} from '#contract/services/acls'
+} from '#contract/kafka/acls'
 import { Segmented } from '../../ui/fields/segmented.tsx'
 import { SelectField } from '../../ui/fields/select-field.tsx'
 import { TextField } from '../../ui/fields/text-field.tsx'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { resourceText, toKafkaCliName } from '#contract/services/acls'
+import { resourceText, toKafkaCliName } from '#contract/kafka/acls'
 import { createRules, TEMPLATES } from './templates.ts'
 
 function describeTemplateRules(id: string, fieldValues: Readonly<Record<string, string>>): readonly string[] {

@@ -1,5 +1,5 @@
 /** ACL templates for common types of clients. Each template grants only the permissions that the client needs. */
-import { ACL_WILDCARD, type Acl } from '#contract/services/acls'
+import { ACL_WILDCARD, type Acl } from '#contract/kafka/acls'
 
 /** The operation and the resource pattern of an ACL, without its principal, host and permission type. */
 export type AclRule = Pick<Acl, 'operation' | 'resourceType' | 'pattern' | 'resourceName'>

@@ -1,4 +1,4 @@
-import type { ActivityEntry } from '#contract/services/activity'
+import type { ActivityEntry } from '#contract/app/activity'
 import { ValueChange } from '../../domain/changes/value-change.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { connectionColor } from '../../domain/connection/environment.ts'

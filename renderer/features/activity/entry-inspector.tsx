@@ -1,5 +1,5 @@
 import { Undo2 } from 'lucide-react'
-import { type ActivityEntry, listEntriesInEffect } from '#contract/services/activity'
+import { type ActivityEntry, listEntriesInEffect } from '#contract/app/activity'
 import { readableConfigValue } from '#logic/changes/config-units'
 import { useUndo } from '../../domain/changes/use-undo.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'

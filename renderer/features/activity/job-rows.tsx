@@ -1,7 +1,7 @@
 import { formatBytes } from '#broker/data/text/format-bytes'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { formatInteger, formatPercent } from '#broker/data/text/format-number'
-import type { Job } from '#contract/services/jobs'
+import type { Job } from '#contract/app/jobs'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,6 +1,6 @@
 import { History } from 'lucide-react'
 import { plural } from '#broker/data/text/format-number'
-import type { Job } from '#contract/services/jobs'
+import type { Job } from '#contract/app/jobs'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
 import { pageRoutes, routes } from '../../navigation/routes.ts'

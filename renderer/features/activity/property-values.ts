@@ -1,5 +1,5 @@
 import { plural } from '#broker/data/text/format-number'
-import type { ActivityEntry } from '#contract/services/activity'
+import type { ActivityEntry } from '#contract/app/activity'
 
 /** The name of a config, or an ACL such as `Read on topic orders`. */
 const PROPERTY_PATTERN = /^([\w.-]+|\w+ on [^=]+(?==(?:Allow|Deny|none)$))=([\s\S]*)$/

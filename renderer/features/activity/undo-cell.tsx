@@ -1,5 +1,5 @@
-import type { ActivityEntry } from '#contract/services/activity'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ActivityEntry } from '#contract/app/activity'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { useUndo } from '../../domain/changes/use-undo.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

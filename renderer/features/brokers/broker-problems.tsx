@@ -1,4 +1,4 @@
-import type { Broker } from '#contract/services/brokers'
+import type { Broker } from '#contract/kafka/brokers'
 import { findFailedLogDirs, findSilentBrokers } from '#logic/health/broker-problems'
 import { useProblemTitle } from '../../domain/health/use-problem-title.ts'
 import { StateDot } from '../../ui/badge.tsx'

@@ -1,6 +1,6 @@
 import { formatPercent } from '#broker/data/text/format-number'
-import type { Broker } from '#contract/services/brokers'
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { Broker } from '#contract/kafka/brokers'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import { formatBrokerAddress } from '../../domain/cluster/broker-address.ts'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { brokerStatus } from '../../domain/cluster/broker-state.ts'

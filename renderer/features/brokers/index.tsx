@@ -1,5 +1,5 @@
 import { Server } from 'lucide-react'
-import type { ClusterSummary } from '#contract/services/brokers'
+import type { ClusterSummary } from '#contract/kafka/brokers'
 import { formatBrokerAddress } from '../../domain/cluster/broker-address.ts'
 import {
   type PaletteTargetSource,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { AppError } from '#contract/errors'
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 import { quorumProblem } from './quorum-problem.ts'
 

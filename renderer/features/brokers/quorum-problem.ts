@@ -1,5 +1,5 @@
 /** Explains why the state of the metadata quorum is not available. */
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import { downControllersIfQuorumLost } from '#logic/health/down-nodes'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 

@@ -1,4 +1,4 @@
-import type { Producer, Transaction } from '#contract/services/transactions'
+import type { Producer, Transaction } from '#contract/kafka/transactions'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'
 import { Age } from '../../domain/values/age.tsx'

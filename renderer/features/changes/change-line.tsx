@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { ChangePreview } from '#contract/services/changes'
+import type { ChangePreview } from '#contract/kafka/changes'
 import { ValueChanges } from '../../domain/changes/value-change.tsx'
 import { cx } from '../../lib/cx.ts'
 import { StateDot } from '../../ui/badge.tsx'

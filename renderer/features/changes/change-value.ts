@@ -1,4 +1,4 @@
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { readConfigValue } from '#logic/changes/config-units'
 import { readNumberEntry } from '../../ui/fields/number-field.tsx'
 

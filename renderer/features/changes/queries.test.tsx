@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { usePreviews } from './queries.ts'
 

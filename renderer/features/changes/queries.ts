@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { plural } from '#broker/data/text/format-number'
-import type { ChangePreview, ChangeResult, ClusterChange } from '#contract/services/changes'
+import type { ChangePreview, ChangeResult, ClusterChange } from '#contract/kafka/changes'
 import type { ConnectionId } from '#contract/values'
 import { toReviewedChange } from '#logic/changes/change-batches'
 import { useAction } from '../../bridge/actions/use-action.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ChangePreview, ClusterChange } from '#contract/services/changes'
+import type { ChangePreview, ClusterChange } from '#contract/kafka/changes'
 import { StagedChangesProvider } from '../../domain/changes/staged-changes-context.tsx'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { StagedChangesView } from './staged-changes-view.tsx'

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import { getConfirmationText, isPermanentDeletion } from '#contract/services/changes'
+import { getConfirmationText, isPermanentDeletion } from '#contract/kafka/changes'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useState } from 'react'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { ConfigValueField } from '../../domain/config-table/config-value-field.tsx'

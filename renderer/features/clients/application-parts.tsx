@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { ApplicationDetail, Assignment } from '#broker/model/applications/application'
-import { type Observed } from '#contract/services/clients'
+import { type Observed } from '#contract/kafka/clients'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { toVisibleText, useObservedClients } from '../../domain/clients/client-links.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

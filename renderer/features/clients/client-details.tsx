@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatInteger } from '#broker/data/text/format-number'
 import type { ApplicationDetail, TopicUse } from '#broker/model/applications/application'
-import { type Observed } from '#contract/services/clients'
+import { type Observed } from '#contract/kafka/clients'
 import { FaultText } from '../../domain/clients/active-faults.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'

@@ -2,7 +2,7 @@ import { formatBytes } from '#broker/data/text/format-bytes'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { plural } from '#broker/data/text/format-number'
 import type { ApplicationDetail } from '#broker/model/applications/application'
-import { type Observed } from '#contract/services/clients'
+import { type Observed } from '#contract/kafka/clients'
 
 const ACKS_MEANINGS: Readonly<Record<string, string>> = {
   '0': 'Waits for no answer',

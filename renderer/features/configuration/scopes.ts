@@ -1,5 +1,5 @@
 import { AppError } from '#contract/errors'
-import { ObjectKind, type ObjectScope, parseScope } from '#contract/services/config-files'
+import { ObjectKind, type ObjectScope, parseScope } from '#contract/kafka/config-files'
 
 export const SCOPES_EXAMPLE = 'topic:orders*, schema:orders*'
 

@@ -2,8 +2,8 @@
 
 import { useQuery } from '@tanstack/react-query'
 import { z } from 'zod'
+import { splitConnectUrls } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import { splitConnectUrls } from '#contract/services/connections'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

@@ -1,5 +1,5 @@
 import { plural } from '#broker/data/text/format-number'
-import type { Connector } from '#contract/services/connect'
+import type { Connector } from '#contract/kafka/connect'
 import { findConnectorProblem } from '#logic/health/workload-problems'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 

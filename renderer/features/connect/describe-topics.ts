@@ -1,4 +1,4 @@
-import type { Connector } from '#contract/services/connect'
+import type { Connector } from '#contract/kafka/connect'
 
 /** Describes the topics that a config names. A transform can send the records of a source elsewhere. */
 export function describeTopics({ type, config }: Pick<Connector, 'type' | 'config'>): string {

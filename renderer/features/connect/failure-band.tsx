@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { mergeCaveats } from '#contract/caveat'
-import type { ConfigFix, Connector, ConnectorFailure } from '#contract/services/connect'
+import type { ConfigFix, Connector, ConnectorFailure } from '#contract/kafka/connect'
 import { withSettings } from '#logic/connect/connector-secrets'
 import { findConnectorProblem } from '#logic/health/workload-problems'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'

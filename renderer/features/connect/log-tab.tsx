@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { matchesFilter } from '#broker/data/text/list-filter'
-import { type ConnectorLogEntry } from '#contract/services/connect'
+import { type ConnectorLogEntry } from '#contract/kafka/connect'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { Timestamp } from '../../domain/values/values.tsx'

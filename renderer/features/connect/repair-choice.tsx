@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { type Connector, type Repair } from '#contract/services/connect'
+import { type Connector, type Repair } from '#contract/kafka/connect'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import type { AppClient } from '#contract'
 import { refusal } from '#contract/errors'
-import type { ChangePreview } from '#contract/services/changes'
-import type { Connector } from '#contract/services/connect'
+import type { ChangePreview } from '#contract/kafka/changes'
+import type { Connector } from '#contract/kafka/connect'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { SaveDialog } from './save-dialog.tsx'
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import { MAX_CHANGES } from '#contract/services/changes'
+import { MAX_CHANGES } from '#contract/kafka/changes'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { Button } from '../../ui/button.tsx'

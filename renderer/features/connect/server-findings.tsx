@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { ConnectorConfig, ServerFinding } from '#contract/services/connect'
+import type { ConnectorConfig, ServerFinding } from '#contract/kafka/connect'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

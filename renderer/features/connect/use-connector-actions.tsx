@@ -1,7 +1,7 @@
 /** Pauses, resumes, stops, restarts and deletes connectors. Each action can be applied or staged. */
 import { useState } from 'react'
-import type { ClusterChange } from '#contract/services/changes'
-import type { Connector, ConnectWorker } from '#contract/services/connect'
+import type { ClusterChange } from '#contract/kafka/changes'
+import type { Connector, ConnectWorker } from '#contract/kafka/connect'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { Checkbox } from '../../ui/fields/text-field.tsx'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { type Connector } from '#contract/services/connect'
+import { type Connector } from '#contract/kafka/connect'
 import { describeMissingRoles } from '#logic/health/mirror-problems'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

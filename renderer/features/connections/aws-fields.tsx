@@ -1,4 +1,4 @@
-import { LOGIN_LABELS } from '#contract/services/connections'
+import { LOGIN_LABELS } from '#contract/app/connections'
 import { TextField } from '../../ui/fields/text-field.tsx'
 import { type FieldGroupProps, SecretField } from './secret-field.tsx'
 

@@ -5,7 +5,7 @@ import {
   type Environment,
   type GuardMode,
   NO_CONNECTION_SECURITY,
-} from '#contract/services/connections'
+} from '#contract/app/connections'
 import type { PastedSettings } from '#logic/client-config/read-settings'
 import { connectionDialogStore } from '../../domain/connection/connection-dialog-store.ts'
 import { ConnectionUses } from '../../domain/connection/connection-uses.tsx'

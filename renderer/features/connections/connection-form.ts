@@ -1,8 +1,4 @@
-import {
-  ConnectionInput,
-  type ConnectionProfile,
-  NO_CONNECTION_SECURITY,
-} from '#contract/services/connections'
+import { ConnectionInput, type ConnectionProfile, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { type KubernetesSettings } from '#contract/types/kubernetes'
 import type { PastedSettings } from '#logic/client-config/read-settings'
 import { markForAcceptance } from '#logic/connections/local-actions'

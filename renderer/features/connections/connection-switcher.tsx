@@ -1,7 +1,7 @@
 import { Menu } from '@mantine/core'
 import { Boxes, Check, ChevronDown, Pencil, Plus } from 'lucide-react'
 import type { CSSProperties } from 'react'
-import type { ConnectionProfile, ConnectionState } from '#contract/services/connections'
+import type { ConnectionProfile, ConnectionState } from '#contract/app/connections'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import {

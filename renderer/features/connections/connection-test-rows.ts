@@ -1,7 +1,7 @@
 /** Builds the table rows and the summary that show the result of a connection test. */
 
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { ConnectionSecurity } from '#contract/services/connections'
+import type { ConnectionSecurity } from '#contract/app/connections'
 import type { TestStep } from '#contract/types/connection-checks'
 
 type StepName = TestStep['step']

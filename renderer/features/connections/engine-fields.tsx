@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useState } from 'react'
-import type { ConnectionSecurity } from '#contract/services/connections'
+import type { ConnectionSecurity } from '#contract/app/connections'
 import { Button } from '../../ui/button.tsx'
 import { revealField } from '../../ui/fields/reveal-field.ts'
 import { TextField } from '../../ui/fields/text-field.tsx'

@@ -1,4 +1,4 @@
-import { LOGIN_LABELS } from '#contract/services/connections'
+import { LOGIN_LABELS } from '#contract/app/connections'
 import { CREDENTIAL_LABELS, GOOGLE_LOGIN } from '#logic/connections/token-presets'
 import { NumberField } from '../../ui/fields/number-field.tsx'
 import { SelectField } from '../../ui/fields/select-field.tsx'

@@ -1,4 +1,4 @@
-import type { ConnectionSecurity } from '#contract/services/connections'
+import type { ConnectionSecurity } from '#contract/app/connections'
 import { GOOGLE_LOGIN, toAzureLogin } from '#logic/connections/token-presets'
 import { revealField } from '../../ui/fields/reveal-field.ts'
 import { NEW_KUBERNETES_SETTINGS } from './connection-form.ts'

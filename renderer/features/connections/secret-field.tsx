@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { ConnectionSecrets, ConnectionSecurity, SecretName } from '#contract/services/connections'
+import type { ConnectionSecrets, ConnectionSecurity, SecretName } from '#contract/app/connections'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { TextField } from '../../ui/fields/text-field.tsx'

@@ -4,7 +4,7 @@ import {
   LOGIN_LABELS,
   SaslMechanism,
   SecurityProtocol,
-} from '#contract/services/connections'
+} from '#contract/app/connections'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { SelectField } from '../../ui/fields/select-field.tsx'

@@ -1,5 +1,5 @@
 import type { Choice } from '#contract/errors'
-import { FileSource } from '#contract/services/copy'
+import { FileSource } from '#contract/kafka/copy'
 import { applyWriteChoice } from '#logic/copies/apply-choice'
 import type { CopyDraft } from '../../domain/copy/copy-draft.ts'
 

@@ -2,7 +2,7 @@
 
 import { ArrowRight, ChevronDown } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Copy, CopyState } from '#contract/services/copy'
+import type { Copy, CopyState } from '#contract/kafka/copy'
 import type { ConnectionId } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId, useConnections } from '../../domain/connection/connection-context.tsx'

@@ -1,8 +1,8 @@
 /** The sampled records of a copy: each before and after the rules, or all in a table. */
 
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
-import type { CopyPlan, CopySpec, SampleRecord } from '#contract/services/copy'
-import type { RecordPreview } from '#contract/services/messages'
+import type { CopyPlan, CopySpec, SampleRecord } from '#contract/kafka/copy'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { MAX_DATE_MS } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

@@ -1,6 +1,6 @@
 /** Converts between the form and the definition of a copy. */
-import { type CopyRule, type CopySource, type CopySpec, TopicTarget } from '#contract/services/copy'
-import type { ScanEnd, SeekPosition } from '#contract/services/messages'
+import { type CopyRule, type CopySource, type CopySpec, TopicTarget } from '#contract/kafka/copy'
+import type { ScanEnd, SeekPosition } from '#contract/kafka/messages'
 import { Condition } from '#contract/types/condition'
 import { getFormatsStorageKey, PayloadFormats } from '#contract/types/payload-formats'
 import type { ConnectionId } from '#contract/values'

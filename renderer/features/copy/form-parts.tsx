@@ -1,7 +1,7 @@
 /** The pieces that the sections of the form share. */
 import { useQuery } from '@tanstack/react-query'
-import type { CopyPlan } from '#contract/services/copy'
-import { isPlumbing } from '#contract/services/topics'
+import type { CopyPlan } from '#contract/kafka/copy'
+import { isPlumbing } from '#contract/kafka/topics'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import type { Caveat } from '#contract/caveat'
-import type { CopySource, SchemaMapping, SkippedRecord } from '#contract/services/copy'
+import type { CopySource, SchemaMapping, SkippedRecord } from '#contract/kafka/copy'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'

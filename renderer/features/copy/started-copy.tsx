@@ -3,7 +3,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Ellipsis, Pause, Play } from 'lucide-react'
 import { useState } from 'react'
-import type { Copy, CopySpec } from '#contract/services/copy'
+import type { Copy, CopySpec } from '#contract/kafka/copy'
 import { useTask } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

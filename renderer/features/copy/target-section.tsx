@@ -1,6 +1,6 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { CopySpeed, TopicTarget } from '#contract/services/copy'
-import { MAX_SKIPPED_RECORDS } from '#contract/services/copy'
+import type { CopySpeed, TopicTarget } from '#contract/kafka/copy'
+import { MAX_SKIPPED_RECORDS } from '#contract/kafka/copy'
 import { ExportFields } from '../../domain/copy/export-fields.tsx'
 import { Badge } from '../../ui/badge.tsx'
 import { NumberField } from '../../ui/fields/number-field.tsx'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { exactFigure } from '#contract/figure'
-import { FlowNodeKind } from '#contract/services/flow'
+import { FlowNodeKind } from '#contract/kafka/flow'
 import { type FlowGraph, filterGraph } from './flow-graph.ts'
 import { foldGraph, MAX_SHOWN_NODES } from './fold-graph.ts'
 import { layOut } from './layout.ts'

@@ -2,7 +2,7 @@
 
 import { matchesFilter } from '#broker/data/text/list-filter'
 import { type Figure, numberOf, sumFigures } from '#contract/figure'
-import type { FlowEdge, FlowNode } from '#contract/services/flow'
+import type { FlowEdge, FlowNode } from '#contract/kafka/flow'
 
 /** A search shows this many edges upstream and downstream of each match. */
 const SEARCH_HOPS = 2

@@ -1,5 +1,5 @@
 import { plural } from '#broker/data/text/format-number'
-import type { FlowNodeKind } from '#contract/services/flow'
+import type { FlowNodeKind } from '#contract/kafka/flow'
 import { StateDot } from '../../ui/badge.tsx'
 import type { GraphNode } from './flow-graph.ts'
 import { NODE_KINDS } from './node-kinds.ts'

@@ -2,7 +2,7 @@
 
 import { type Ref, useMemo } from 'react'
 import { numberOf } from '#contract/figure'
-import type { FlowEdge } from '#contract/services/flow'
+import type { FlowEdge } from '#contract/kafka/flow'
 import { LagBadge } from '../../domain/values/figure-value.tsx'
 import { MissingValue, Rate } from '../../domain/values/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'

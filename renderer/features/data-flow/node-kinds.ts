@@ -1,6 +1,6 @@
 /** The words, the icon and the page of each kind of node. */
 import { Boxes, CircleHelp, LogIn, type LucideIcon, Plug, Rows3, Users, Workflow } from 'lucide-react'
-import type { FlowNode, FlowNodeKind } from '#contract/services/flow'
+import type { FlowNode, FlowNodeKind } from '#contract/kafka/flow'
 import { getDestinationLink } from '../../domain/health/destination-link.ts'
 import { routes, type Target } from '../../navigation/routes.ts'
 

@@ -1,4 +1,4 @@
-import type { FlowNodeKind } from '#contract/services/flow'
+import type { FlowNodeKind } from '#contract/kafka/flow'
 import { Name } from '../../ui/name/name.tsx'
 import { NODE_KINDS } from './node-kinds.ts'
 

@@ -1,5 +1,5 @@
 /** The nodes and edges of the map, in pixels. */
-import type { FlowEdge } from '#contract/services/flow'
+import type { FlowEdge } from '#contract/kafka/flow'
 import type { GraphNode } from './flow-graph.ts'
 
 export interface PlacedNode {

@@ -2,7 +2,7 @@
 
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import { listMessages } from '#contract/caveat'
-import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/services/flow'
+import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/kafka/flow'
 import { shortenPath } from '../../domain/records/table/columns.tsx'
 import { createWalker, edgeKey, type FlowGraph } from './flow-graph.ts'
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { type Caveat, incomplete } from '#contract/caveat'
-import type { TracedTopic, TraceEvent } from '#contract/services/flow'
+import type { TracedTopic, TraceEvent } from '#contract/kafka/flow'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { TRACE_STATE_NAME, type TracedValue } from '../../domain/records/request-trace.ts'

@@ -1,4 +1,4 @@
-import type { DeadLetter } from '#contract/services/recovery'
+import type { DeadLetter } from '#contract/kafka/recovery'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { linkToRecord } from '../../domain/records/view/stored-record.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { DeadLetterHeaders } from '#contract/services/recovery'
+import type { DeadLetterHeaders } from '#contract/kafka/recovery'
 import { Dialog, DialogFooter } from '../../ui/dialog.tsx'
 import { TextField } from '../../ui/fields/text-field.tsx'
 

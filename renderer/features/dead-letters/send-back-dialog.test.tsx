@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { AppError } from '#contract/errors'
-import type { DeadLetter } from '#contract/services/recovery'
+import type { DeadLetter } from '#contract/kafka/recovery'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { SendBackDialog } from './send-back-dialog.tsx'
 

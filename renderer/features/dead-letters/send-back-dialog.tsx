@@ -5,13 +5,13 @@ import { formatInteger, plural } from '#broker/data/text/format-number'
 import type { AppClient } from '#contract'
 import { type Caveat, mergeCaveats } from '#contract/caveat'
 import { AppError, type Choice, listChoices } from '#contract/errors'
-import type { PayloadInput } from '#contract/services/producing'
+import type { PayloadInput } from '#contract/kafka/producing'
 import {
   type DeadLetter,
   type DeadLetterHeaders,
   MAX_SEND_BACK_RECORDS,
   type NewerRecordChoices,
-} from '#contract/services/recovery'
+} from '#contract/kafka/recovery'
 import { PartitionerChoice, withAllowance } from '#contract/types/write-plan'
 import { TopicName } from '#contract/values'
 import { describeSearch } from '#logic/records/describe-search'

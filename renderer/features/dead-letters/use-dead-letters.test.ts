@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { DeadLetter } from '#contract/services/recovery'
+import type { DeadLetter } from '#contract/kafka/recovery'
 import { groupByCause } from './use-dead-letters.ts'
 
 it('gives a cause its usual message, and counts the letters with another one', () => {

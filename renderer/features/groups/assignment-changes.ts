@@ -1,5 +1,5 @@
 /** Compares the current assignment of a member with its target assignment. */
-import type { GroupMember } from '#contract/services/groups'
+import type { GroupMember } from '#contract/kafka/groups'
 
 /**
  * `assigned`: the member keeps the partition. `revoking`: the member must revoke the partition. `pending`: the member

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { MINUTE_MS } from '#broker/base/units'
-import type { ActivityEntry } from '#contract/services/activity'
-import type { MemberSpan } from '#contract/services/history'
+import type { ActivityEntry } from '#contract/app/activity'
+import type { MemberSpan } from '#contract/kafka/history'
 import { ConnectionId } from '#contract/values'
 import { groupEvents } from './group-events.ts'
 

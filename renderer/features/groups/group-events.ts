@@ -5,8 +5,8 @@
 
 import { formatDuration } from '#broker/data/text/format-duration'
 import { plural } from '#broker/data/text/format-number'
-import type { ActivityEntry } from '#contract/services/activity'
-import type { MemberSpan } from '#contract/services/history'
+import type { ActivityEntry } from '#contract/app/activity'
+import type { MemberSpan } from '#contract/kafka/history'
 import { clientsText } from '../../domain/groups/member-segments.ts'
 
 export interface GroupEvent {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { exactFigure, unknownFigure } from '#contract/figure'
-import type { GroupListing, GroupSummary } from '#contract/services/groups'
+import type { GroupListing, GroupSummary } from '#contract/kafka/groups'
 import { GROUP_FILTER_PRESETS, parseGroupFilter } from './group-filter.ts'
 import type { GroupRow } from './group-row.ts'
 

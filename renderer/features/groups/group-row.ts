@@ -1,6 +1,6 @@
 import type { Figure } from '#contract/figure'
-import type { GroupListing, GroupSummary } from '#contract/services/groups'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupListing, GroupSummary } from '#contract/kafka/groups'
+import type { GroupStats } from '#contract/kafka/history'
 import { createObjectCache } from '../../lib/object-cache.ts'
 
 /** A row of the group list. The statistics load later than the group id and the state. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { GroupMember } from '#contract/services/groups'
+import type { GroupMember } from '#contract/kafka/groups'
 import { capitalize } from '#logic/health/forecast-text'
 import {
   assignMemberNames,

@@ -2,7 +2,7 @@
 
 import { comparePrimitives } from '#broker/base/compare'
 import { plural } from '#broker/data/text/format-number'
-import type { GroupDetail, GroupListing, GroupMember } from '#contract/services/groups'
+import type { GroupDetail, GroupListing, GroupMember } from '#contract/kafka/groups'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 
 const KIND_LABELS: Readonly<Record<GroupListing['kind'], string>> = {

@@ -1,6 +1,6 @@
 import type { Figure } from '#contract/figure'
-import type { GroupDetail } from '#contract/services/groups'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupDetail } from '#contract/kafka/groups'
+import type { GroupStats } from '#contract/kafka/history'
 import { useWritten } from '../../domain/topics/use-written.ts'
 import { WrittenBars } from '../../domain/topics/written-bars.tsx'
 import { pickGroupTopics } from '../../domain/topics/written-model.ts'

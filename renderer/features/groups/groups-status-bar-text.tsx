@@ -1,6 +1,6 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import type { Figure } from '#contract/figure'
-import type { GroupListing } from '#contract/services/groups'
+import type { GroupListing } from '#contract/kafka/groups'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'

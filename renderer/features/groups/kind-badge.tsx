@@ -1,4 +1,4 @@
-import type { GroupListing } from '#contract/services/groups'
+import type { GroupListing } from '#contract/kafka/groups'
 import { Badge } from '../../ui/badge.tsx'
 import { kindHint, kindText } from './group-text.ts'
 

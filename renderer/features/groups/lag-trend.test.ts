@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { countOfList, exactFigure } from '#contract/figure'
-import type { GroupDetail } from '#contract/services/groups'
-import type { LagForecast } from '#contract/services/history'
+import type { GroupDetail } from '#contract/kafka/groups'
+import type { LagForecast } from '#contract/kafka/history'
 import { trendText } from './lag-trend.ts'
 
 const MEMBER: GroupDetail['members'][number] = {

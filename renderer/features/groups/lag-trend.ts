@@ -1,8 +1,8 @@
 /** Describes how the lag of a group changes. */
 import { partitionKey } from '#broker/base/partition-key'
 import { exactFigure, type Figure, isZero, numberOf, unknownFigure } from '#contract/figure'
-import type { GroupDetail, GroupPartition } from '#contract/services/groups'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
+import type { GroupStats } from '#contract/kafka/history'
 import { VERDICT_LABELS } from '#contract/types/verdict'
 import { capitalize, forecastText } from '#logic/health/forecast-text'
 import { countWaitingOffsets, isBeyondLogEnd, isUncommitted, maxDelay } from '#logic/health/lag'

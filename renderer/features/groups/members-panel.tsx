@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type MouseEvent, useMemo, useRef, useState } from 'react'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { GroupDetail, GroupMember } from '#contract/services/groups'
+import type { GroupDetail, GroupMember } from '#contract/kafka/groups'
 import { sumPartitionLags } from '#logic/health/lag'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'

@@ -1,6 +1,6 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import { exactFigure, withDoubt } from '#contract/figure'
-import type { GroupDetail, GroupPartition } from '#contract/services/groups'
+import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
 import { capitalize } from '#logic/health/forecast-text'
 import { countLogOffsets, describeLagParts, isUncommitted } from '#logic/health/lag'
 import { Delay } from '../../domain/groups/delay.tsx'

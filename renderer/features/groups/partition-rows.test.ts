@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { exactFigure, numberOf } from '#contract/figure'
-import type { GroupDetail, GroupPartition } from '#contract/services/groups'
+import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
 import { sumPartitionLags } from '#logic/health/lag'
 import { type GroupTableRow, partitionRows, rowKey } from './partition-rows.ts'
 

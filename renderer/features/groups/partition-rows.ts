@@ -6,7 +6,7 @@
 import { isObject } from '#broker/base/objects'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
-import type { GroupDetail, GroupPartition } from '#contract/services/groups'
+import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
 import { sumPartitionLags } from '#logic/health/lag'
 import { assignMemberNames, type NamedMember } from './group-text.ts'
 import { findDelay, findLargestDelay } from './lag-trend.ts'

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { explainCaveats } from '#contract/caveat'
 import type { Figure } from '#contract/figure'
-import type { GroupDetail } from '#contract/services/groups'
+import type { GroupDetail } from '#contract/kafka/groups'
 import { findDeletionProblem } from '#logic/health/left-over-offsets'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

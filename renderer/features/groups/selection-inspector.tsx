@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { GroupDetail, GroupMember, GroupPartition } from '#contract/services/groups'
+import type { GroupDetail, GroupMember, GroupPartition } from '#contract/kafka/groups'
 import { capitalize } from '#logic/health/forecast-text'
 import { sumPartitionLags } from '#logic/health/lag'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

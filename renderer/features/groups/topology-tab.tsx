@@ -1,4 +1,4 @@
-import type { GroupMember, GroupTopology } from '#contract/services/groups'
+import type { GroupMember, GroupTopology } from '#contract/kafka/groups'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'

@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Copy, CopyPlus, FolderOpen, History, Laptop, Trash2 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import type { GroupListing } from '#contract/services/groups'
+import type { GroupListing } from '#contract/kafka/groups'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useMissingPermissions } from '../../domain/access/use-missing-permissions.ts'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { type GroupSummary, MAX_SUMMARY_GROUPS } from '#contract/services/groups'
+import { type GroupSummary, MAX_SUMMARY_GROUPS } from '#contract/kafka/groups'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import {

@@ -1,6 +1,6 @@
 import { FlaskConical } from 'lucide-react'
 import { z } from 'zod'
-import { MAX_LOCAL_CLUSTERS } from '#contract/services/local-cluster'
+import { MAX_LOCAL_CLUSTERS } from '#contract/kafka/local-cluster'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { useLocalClusterId, useLocalClusters } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { useOpenPage, useSearchState } from '../../navigation/navigation.tsx'

@@ -1,4 +1,4 @@
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 
 export interface ClusterDialogProps {
   readonly status: LocalClusterStatus

@@ -5,7 +5,7 @@ import {
   MAX_LOCAL_BROKERS,
   MAX_LOCAL_NAME_CHARACTERS,
   NewLocalCluster,
-} from '#contract/services/local-cluster'
+} from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'

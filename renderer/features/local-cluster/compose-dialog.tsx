@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/services/local-cluster'
+import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/kafka/local-cluster'
 import { unwrapText } from '#logic/files/text-file'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'

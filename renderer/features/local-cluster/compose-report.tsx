@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { asBoolean, readStored, writeStored } from '../../lib/local-store.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Fold } from '../../ui/layout/fold.tsx'

@@ -1,4 +1,4 @@
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 
 type Facts = Pick<LocalClusterStatus, 'state' | 'containers' | 'report'> & {
   readonly settings: Pick<LocalClusterStatus['settings'], 'containerBindHost'>

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { Settings } from '#contract/services/settings'
+import { Settings } from '#contract/app/settings'
 import { LOOPBACK_HOST } from '../../domain/local-cluster/compose-snippet.ts'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'

@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'

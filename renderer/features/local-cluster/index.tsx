@@ -1,5 +1,5 @@
 import { Boxes, FlaskConical } from 'lucide-react'
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { openNodeDialog } from '../../domain/local-cluster/node-action-dialog.tsx'

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { formatInteger } from '#broker/data/text/format-number'
 import { matchesFilter } from '#broker/data/text/list-filter'
-import type { LocalNode, LogLine } from '#contract/services/local-cluster'
+import type { LocalNode, LogLine } from '#contract/kafka/local-cluster'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

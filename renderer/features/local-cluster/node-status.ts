@@ -1,5 +1,5 @@
 import { plural } from '#broker/data/text/format-number'
-import type { LocalClusterStatus, LocalNode, NodeState } from '#contract/services/local-cluster'
+import type { LocalClusterStatus, LocalNode, NodeState } from '#contract/kafka/local-cluster'
 import { downControllersIfQuorumLost } from '#logic/health/down-nodes'
 import { isServing, nodeName, nodesByRole } from '../../domain/local-cluster/node-name.ts'
 import type { StateTone } from '../../ui/badge.tsx'

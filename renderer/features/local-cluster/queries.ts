@@ -1,4 +1,4 @@
-import type { NodeAction } from '#contract/services/local-cluster'
+import type { NodeAction } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 

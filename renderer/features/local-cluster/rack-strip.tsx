@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { formatBytes } from '#broker/data/text/format-bytes'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { MAX_RACK_DELAY_MS, Racks } from '#contract/services/local-cluster'
+import { MAX_RACK_DELAY_MS, Racks } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import { type ClusterSnapshot, MAX_LOCAL_NAME_CHARACTERS } from '#contract/services/local-cluster'
+import { type ClusterSnapshot, MAX_LOCAL_NAME_CHARACTERS } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { formatBytes } from '#broker/data/text/format-bytes'
-import type { ClusterSnapshot, LocalClusterStatus } from '#contract/services/local-cluster'
+import type { ClusterSnapshot, LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

@@ -1,5 +1,5 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { Traffic } from '#contract/services/local-cluster'
+import type { Traffic } from '#contract/kafka/local-cluster'
 
 /** Describes the demo records that had to wait for a partition leader during a failure. Returns null if none waited. */
 export function delayedRecordsText(demo: Traffic['demo']): string | null {

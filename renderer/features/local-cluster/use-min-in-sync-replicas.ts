@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo } from 'react'
-import { MAX_STATS_TOPICS } from '#contract/services/topics'
+import { MAX_STATS_TOPICS } from '#contract/kafka/topics'
 import type { ClusterMap } from '#contract/types/cluster-map'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'

@@ -1,7 +1,7 @@
 /** The form of the remote tier, without its secret. It survives a restart, and a change that fails or is stopped. */
 import { useState } from 'react'
 import { z } from 'zod'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { S3Endpoint } from '#contract/types/remote-tier'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 

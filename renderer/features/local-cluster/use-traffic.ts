@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { MAX_TRAFFIC_RANGE_MS, type Traffic } from '#contract/services/local-cluster'
+import { MAX_TRAFFIC_RANGE_MS, type Traffic } from '#contract/kafka/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'

@@ -1,7 +1,7 @@
 /** Formats a record as text for the clipboard. */
 
-import type { ConnectionProfile } from '#contract/services/connections'
-import type { Payload, RecordDetail } from '#contract/services/messages'
+import type { ConnectionProfile } from '#contract/app/connections'
+import type { Payload, RecordDetail } from '#contract/kafka/messages'
 import type { TextPayload, TextRecord } from '#logic/records/record-text'
 import { formatShellCommand, kcatSecurityOptions } from '#logic/shell/shell-command'
 

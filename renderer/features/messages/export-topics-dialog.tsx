@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
 import type { Choice } from '#contract/errors'
-import type { TopicsScan } from '#contract/services/messages'
+import type { TopicsScan } from '#contract/kafka/messages'
 import { withAllowance } from '#contract/types/write-plan'
 import { withMatchingCase } from '#logic/filter/letter-case'
 import { useAction } from '../../bridge/actions/use-action.ts'

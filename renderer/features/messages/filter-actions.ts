@@ -3,7 +3,7 @@
  * Messages tab.
  */
 import { createContext, useContext } from 'react'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
 import { type Highlighter, NO_HIGHLIGHT } from '../../domain/records/highlight.ts'

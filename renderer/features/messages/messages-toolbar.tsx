@@ -1,6 +1,6 @@
 import { CopyPlus, Download, RefreshCw } from 'lucide-react'
 import { useCallback, useRef, useState } from 'react'
-import { isFiltered } from '#contract/services/views'
+import { isFiltered } from '#contract/app/views'
 import { convertRange, pinTime, unpinTime } from '#logic/filter/pinned-time'
 import { type FieldSamples, sampleFields } from '#logic/records/field-samples'
 import { rangeLabel } from '#logic/records/range'

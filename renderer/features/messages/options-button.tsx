@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { DEFAULT_VIEW, type MessagesView } from '#contract/services/views'
+import { DEFAULT_VIEW, type MessagesView } from '#contract/app/views'
 import { AUTOMATIC_FORMATS, type PayloadFormat } from '#contract/types/payload-formats'
 import { formatPartitions, parsePartitions } from '#logic/records/partition-text'
 import { PartitionPicker } from '../../domain/topics/partition-picker.tsx'

@@ -1,5 +1,5 @@
 import type { AppReader } from '#contract'
-import type { RecordPreview, ScanInput } from '#contract/services/messages'
+import type { RecordPreview, ScanInput } from '#contract/kafka/messages'
 
 /** Returns the newest committed records of a topic. */
 export async function readNewestRecords(

@@ -6,7 +6,7 @@
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { fieldColumnId } from '#logic/records/cells'
 import { namesTopics } from '#logic/records/scan-topics'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

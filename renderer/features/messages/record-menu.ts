@@ -5,7 +5,7 @@
 
 import { findJsonPathAtPosition, readJsonScalar } from '#broker/data/paths/json-outline'
 import { openEnvelope } from '#broker/data/paths/wrappers'
-import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/services/messages'
+import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'
 import { conditionText, fieldCondition, pathText } from '#logic/filter/condition'
 import { pathOfColumn, readFieldCell } from '#logic/records/cells'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { formatInteger } from '#broker/data/text/format-number'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'

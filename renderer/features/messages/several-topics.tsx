@@ -1,7 +1,7 @@
 /** What the Messages tab does differently if it lists the records of several topics. */
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { RecordDetail } from '#contract/services/messages'
+import type { RecordDetail } from '#contract/kafka/messages'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useTabFormats } from '../../domain/records/tab-formats.ts'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'

@@ -1,7 +1,7 @@
 /** Reports a field of the filter that no record has, and offers the nearest name, or another search that finds a record. */
 
 import { useQuery } from '@tanstack/react-query'
-import type { TopicsScan } from '#contract/services/messages'
+import type { TopicsScan } from '#contract/kafka/messages'
 import type { Comparison, Condition } from '#contract/types/condition'
 import type { FilterTarget } from '#contract/types/record-filter'
 import { targetText, textCondition } from '#logic/filter/condition'

@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react'
-import type { RecordPreview, TopicsScan } from '#contract/services/messages'
+import type { RecordPreview, TopicsScan } from '#contract/kafka/messages'
 
 export interface FrozenRows {
   readonly rows: readonly RecordPreview[]

@@ -2,8 +2,8 @@
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import type { TopicsScan } from '#contract/services/messages'
-import { DEFAULT_VIEW, type MessagesView, type SavedView } from '#contract/services/views'
+import { DEFAULT_VIEW, type MessagesView, type SavedView } from '#contract/app/views'
+import type { TopicsScan } from '#contract/kafka/messages'
 import { type Histogram } from '#contract/types/histogram'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { buildScanRequest } from '#logic/records/scan-request'

@@ -1,6 +1,6 @@
 /** The record that the inspector shows. It closes when the list no longer has it. */
 import { useCallback, useEffect, useMemo, useState } from 'react'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { READ_STATE } from '../../domain/records/messages-state.ts'
 import { recordRowKey } from '../../domain/records/table/columns.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'

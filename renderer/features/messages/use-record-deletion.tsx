@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { DeleteRecordsDialog, type RecordDeletion } from '../../domain/topics/delete-records-dialog.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'

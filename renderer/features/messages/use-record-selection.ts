@@ -1,7 +1,7 @@
 /** The records that the user has selected to copy. The table shows its check boxes only while there are some. */
 import { useCallback, useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import { recordRowKey } from '../../domain/records/table/columns.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'

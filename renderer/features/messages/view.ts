@@ -1,6 +1,6 @@
 /** Reads the view of the message browser from a link. */
 import { z } from 'zod'
-import { DEFAULT_VIEW, MessagesView } from '#contract/services/views'
+import { DEFAULT_VIEW, MessagesView } from '#contract/app/views'
 import { LINKED_SEARCH } from '../../domain/links/linked-search.ts'
 
 /**

@@ -7,7 +7,7 @@ import {
   type AlertRule,
   describeBound,
   type RuleState,
-} from '#contract/services/metrics'
+} from '#contract/kafka/metrics'
 import { resolveMetricDefinition } from '#contract/types/metric-catalog'
 import { formatExactValue, formatValue } from '#logic/health/metric-value'
 import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'

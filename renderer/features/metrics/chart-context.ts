@@ -1,4 +1,4 @@
-import type { AlertListing, AlertRule, MetricEvent, MetricsStatus } from '#contract/services/metrics'
+import type { AlertListing, AlertRule, MetricEvent, MetricsStatus } from '#contract/kafka/metrics'
 import { formatDateTime, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'

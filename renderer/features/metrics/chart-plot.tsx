@@ -1,5 +1,5 @@
 import { type PointerEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
-import type { AlertRule } from '#contract/services/metrics'
+import type { AlertRule } from '#contract/kafka/metrics'
 import { formatValue } from '#logic/health/metric-value'
 import { computeAxisMax } from '../../domain/values/metric-axis.ts'
 import { findMaxValue } from '../../ui/charts/axis.ts'

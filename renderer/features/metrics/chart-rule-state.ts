@@ -1,6 +1,6 @@
 /** Decides the dot beside the current value of a chart. */
 import { matchesPattern } from '#broker/data/text/list-filter'
-import type { AlertListing } from '#contract/services/metrics'
+import type { AlertListing } from '#contract/kafka/metrics'
 import type { Chart } from './dashboards.ts'
 
 type Rule = Pick<AlertListing['rules'][number], 'metric' | 'item' | 'state'>

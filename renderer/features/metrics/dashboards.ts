@@ -1,6 +1,6 @@
 /** Defines the built-in metric dashboards and their charts. */
 
-import type { MetricQuery, PinnedChart } from '#contract/services/metrics'
+import type { MetricQuery, PinnedChart } from '#contract/kafka/metrics'
 import {
   METRICS,
   type MetricDefinition,

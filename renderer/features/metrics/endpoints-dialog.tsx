@@ -1,6 +1,6 @@
 import { Trash2 } from 'lucide-react'
 import { useState } from 'react'
-import { type MetricsEndpoint, type MetricsStatus, WebAddress } from '#contract/services/metrics'
+import { type MetricsEndpoint, type MetricsStatus, WebAddress } from '#contract/kafka/metrics'
 import { isLocalId } from '#contract/values'
 import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { z } from 'zod'
 import { plural } from '#broker/data/text/format-number'
-import { type AlertRule, countFiringAlerts } from '#contract/services/metrics'
+import { type AlertRule, countFiringAlerts } from '#contract/kafka/metrics'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useAlerts } from '../../domain/health/use-cluster-health.ts'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'

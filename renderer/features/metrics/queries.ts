@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import type { AppClient, AppReader } from '#contract'
-import { METRICS_INTERVAL_MS } from '#contract/services/metrics'
+import { METRICS_INTERVAL_MS } from '#contract/kafka/metrics'
 import type { ConnectionId } from '#contract/values'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'

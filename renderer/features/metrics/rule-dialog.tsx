@@ -7,7 +7,7 @@ import {
   readSize,
   readWholeNumber,
 } from '#broker/data/text/read-amount'
-import { type AlertRule, METRICS_INTERVAL_MS } from '#contract/services/metrics'
+import { type AlertRule, METRICS_INTERVAL_MS } from '#contract/kafka/metrics'
 import { METRICS, type MetricDefinition, resolveMetricDefinition } from '#contract/types/metric-catalog'
 import { formatExactValue, formatValue } from '#logic/health/metric-value'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

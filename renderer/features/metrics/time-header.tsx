@@ -1,6 +1,6 @@
 import { useElementSize } from '@mantine/hooks'
 import { type KeyboardEvent, memo } from 'react'
-import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/services/metrics'
+import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/kafka/metrics'
 import { useStore } from '../../lib/create-store.ts'
 import { timeTicks } from '../../ui/charts/axis.ts'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'

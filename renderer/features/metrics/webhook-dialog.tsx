@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type AlertListing, WebAddress, WebhookKind } from '#contract/services/metrics'
+import { type AlertListing, WebAddress, WebhookKind } from '#contract/kafka/metrics'
 import { isLocalId } from '#contract/values'
 import { findRoutingKey, findWebhookKind, WEBHOOK_LABELS } from '#logic/health/webhook-kind'
 import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'

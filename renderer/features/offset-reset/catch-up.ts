@@ -1,4 +1,4 @@
-import type { GroupHistoryPoint } from '#contract/services/history'
+import type { GroupHistoryPoint } from '#contract/kafka/history'
 import { highestReadRate } from '../../domain/groups/highest-read-rate.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { ResetStrategy } from '#contract/services/offsets'
+import type { ResetStrategy } from '#contract/kafka/offsets'
 import type { Condition } from '#contract/types/condition'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { toRecordFilters } from '#logic/filter/condition'

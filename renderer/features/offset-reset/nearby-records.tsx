@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { RecordTable } from '../../domain/records/table/record-table.tsx'
 import { readTopicFormats } from '../../domain/records/topic-formats.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import type { GroupDetail } from '#contract/services/groups'
+import type { GroupDetail } from '#contract/kafka/groups'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,6 +1,6 @@
 import { formatNames } from '#broker/data/text/format-names'
 import { plural } from '#broker/data/text/format-number'
-import type { OffsetsResult } from '#contract/services/offsets'
+import type { OffsetsResult } from '#contract/kafka/offsets'
 import { partitionKey } from './draft.ts'
 
 /** Says how many partitions an undo has restored, and which it has not. Returns null if it has restored all. */

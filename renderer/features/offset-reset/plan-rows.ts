@@ -4,8 +4,8 @@
  */
 
 import { exactFigure, type Figure, sumFigures } from '#contract/figure'
-import type { GroupPartition } from '#contract/services/groups'
-import { boundRereadAndSkipped, type OffsetsResult, type PlannedOffset } from '#contract/services/offsets'
+import type { GroupPartition } from '#contract/kafka/groups'
+import { boundRereadAndSkipped, type OffsetsResult, type PlannedOffset } from '#contract/kafka/offsets'
 import { partitionKey } from './draft.ts'
 
 /** A reading can have begun before the reset, although its time is later. */

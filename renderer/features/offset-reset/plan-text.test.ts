@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { exactFigure, numberOf } from '#contract/figure'
-import type { PlannedOffset } from '#contract/services/offsets'
+import type { PlannedOffset } from '#contract/kafka/offsets'
 import { createDraft, partitionKey, selectPartitions, setManualOffset, toResetStrategy } from './draft.ts'
 import { buildPlanRows, calculateTotals, hasMovedSince, withAppliedResult } from './plan-rows.ts'
 import { describeResetScope, planNotices } from './plan-text.ts'

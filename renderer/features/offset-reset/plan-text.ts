@@ -3,7 +3,7 @@
 import type { PartitionId } from '#broker/base/partition-key'
 import { formatNames } from '#broker/data/text/format-names'
 import { plural } from '#broker/data/text/format-number'
-import type { PlannedOffset } from '#contract/services/offsets'
+import type { PlannedOffset } from '#contract/kafka/offsets'
 import { warnOfRepartitions } from '#logic/changes/repartition-warning'
 import { partitionKey } from './draft.ts'
 

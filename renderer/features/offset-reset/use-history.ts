@@ -2,7 +2,7 @@
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { type GroupHistoryPoint, MAX_HISTORY_POINTS } from '#contract/services/history'
+import { type GroupHistoryPoint, MAX_HISTORY_POINTS } from '#contract/kafka/history'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,7 +1,7 @@
 import { keepPreviousData, queryOptions, useQuery } from '@tanstack/react-query'
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { AppReader } from '#contract'
-import type { ResetStrategy } from '#contract/services/offsets'
+import type { ResetStrategy } from '#contract/kafka/offsets'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

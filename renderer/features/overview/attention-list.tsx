@@ -1,6 +1,6 @@
 import { formatInteger } from '#broker/data/text/format-number'
-import type { AttentionItem } from '#contract/services/health'
-import type { GroupStats } from '#contract/services/history'
+import type { AttentionItem } from '#contract/kafka/health'
+import type { GroupStats } from '#contract/kafka/history'
 import type { LagHistory } from '#logic/health/attention'
 import { listReadTopics } from '#logic/health/left-over-offsets'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

@@ -1,6 +1,6 @@
 import { formatBytes } from '#broker/data/text/format-bytes'
 import { formatPercent } from '#broker/data/text/format-number'
-import type { Broker } from '#contract/services/brokers'
+import type { Broker } from '#contract/kafka/brokers'
 import { formatBrokerAddress } from '../../domain/cluster/broker-address.ts'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { brokerStatus } from '../../domain/cluster/broker-state.ts'

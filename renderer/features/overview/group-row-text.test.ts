@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { exactFigure, unknownFigure } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 import { describeGroupRow } from './group-row-text.ts'
 
 const STOPPED: GroupStats = {

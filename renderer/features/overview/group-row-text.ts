@@ -1,6 +1,6 @@
 import { plural } from '#broker/data/text/format-number'
 import { formatFigure, isZero } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 import { absenceReason } from '#logic/health/attention'
 import { capitalize, formatRoughDuration } from '#logic/health/forecast-text'
 import type { Absence } from '#logic/health/lag-history'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { exactFigure } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 import { HIGH_LAG_RECORDS } from '#logic/health/group-rows'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { OtherGroups } from './other-groups.tsx'

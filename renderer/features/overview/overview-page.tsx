@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useContext, useMemo, useState } from 'react'
 import { formatInteger } from '#broker/data/text/format-number'
 import { explainCaveats } from '#contract/caveat'
-import type { ClusterSummary } from '#contract/services/brokers'
+import type { ClusterSummary } from '#contract/kafka/brokers'
 import { type ClusterMap, MAX_RETAINED_EVENTS } from '#contract/types/cluster-map'
 import { findAttentionItems, toGroupItemId } from '#logic/health/attention'
 import { listReadTopics } from '#logic/health/left-over-offsets'
@@ -32,7 +32,7 @@ import { findOutOfSyncStartMs } from './out-of-sync-since.ts'
 import { TopicTable, useTopicRows } from './topic-table.tsx'
 import { useBusiestTopicNames, useLagHistories } from './use-history.ts'
 import './overview.css'
-import { isPlumbing } from '#contract/services/topics'
+import { isPlumbing } from '#contract/kafka/topics'
 
 /** Maximum number of topics whose statistics are loaded. */
 const MAX_RANKED_TOPICS = 2_000

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
 import { numberOf } from '#contract/figure'
-import type { TopicStats, TopicSummary } from '#contract/services/topics'
+import type { TopicStats, TopicSummary } from '#contract/kafka/topics'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import type { LoadedStatsByName } from '../../domain/lists/use-batched-stats.ts'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'

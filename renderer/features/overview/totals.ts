@@ -1,8 +1,8 @@
 /** The totals above the tables of the overview. They are sums of the same readings that the rows show. */
 import { type Caveat, explainCaveats } from '#contract/caveat'
 import { exactFigure, type Figure, numberOf, sumFigures, withDoubt } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
-import type { TopicStats } from '#contract/services/topics'
+import type { GroupStats } from '#contract/kafka/history'
+import type { TopicStats } from '#contract/kafka/topics'
 import type { LoadedStatsByName } from '../../domain/lists/use-batched-stats.ts'
 
 /** Returns null until a lag is known. A group without offsets has no lag. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { SubjectDetails } from '#contract/services/schemas'
+import type { SubjectDetails } from '#contract/kafka/schemas'
 import { SubjectLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { MissingValue } from '../../domain/values/values.tsx'
 import { Badge, StateDot } from '../../ui/badge.tsx'

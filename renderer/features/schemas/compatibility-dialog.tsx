@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { CompatibilityLevel } from '#contract/services/schemas'
+import type { CompatibilityLevel } from '#contract/kafka/schemas'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { LEVEL_EXPLANATIONS, LEVEL_LABELS, LEVELS_IN_DISPLAY_ORDER } from './schema-text.ts'
 import { SubjectNames } from './subject-names.tsx'

@@ -2,7 +2,7 @@
  * Stores the schema text that the user is editing (the draft), one per subject. Drafts survive navigation and restarts.
  */
 import { useCallback, useMemo } from 'react'
-import { SchemaText } from '#contract/services/schemas'
+import { SchemaText } from '#contract/kafka/schemas'
 import type { ConnectionId } from '#contract/values'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { SchemaType } from '#contract/services/schemas'
+import { SchemaType } from '#contract/kafka/schemas'
 import { createExampleSchema } from './example-schema.ts'
 
 it.each([

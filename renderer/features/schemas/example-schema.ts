@@ -1,5 +1,5 @@
 /** The initial text of a new schema. */
-import type { SchemaText, SchemaType } from '#contract/services/schemas'
+import type { SchemaText, SchemaType } from '#contract/kafka/schemas'
 
 /**
  * Returns a valid schema with one field. The type name is derived from the subject: `order-items-value` becomes

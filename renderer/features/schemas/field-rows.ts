@@ -1,5 +1,5 @@
 /** Builds the table rows that list the fields of a schema version, each with its changes since an earlier version. */
-import type { FieldChange, SchemaField } from '#contract/services/schemas'
+import type { FieldChange, SchemaField } from '#contract/kafka/schemas'
 
 export interface FieldRow {
   readonly path: string

@@ -2,7 +2,7 @@
  * Pretty-prints schemas, because registries store Avro and JSON schemas on one line. Short objects are not split, so
  * that each field of an Avro record usually has its own line.
  */
-import type { SchemaType } from '#contract/services/schemas'
+import type { SchemaType } from '#contract/kafka/schemas'
 import { type JsonNode, parseJson } from '../../lib/json-lossless.ts'
 
 const MAX_LINE_LENGTH = 88

@@ -1,6 +1,6 @@
 import { queryOptions, skipToken } from '@tanstack/react-query'
 import type { AppReader } from '#contract'
-import type { DraftCheck, SchemaText } from '#contract/services/schemas'
+import type { DraftCheck, SchemaText } from '#contract/kafka/schemas'
 import type { ConnectionId } from '#contract/values'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { schemaQueries } from '../../domain/requests/queries.ts'

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { MAX_RESTORED_VERSIONS } from '#contract/services/changes'
+import { MAX_RESTORED_VERSIONS } from '#contract/kafka/changes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { FieldChange } from '#contract/services/schemas'
+import type { FieldChange } from '#contract/kafka/schemas'
 import { changeLabel, summarizeChanges } from './schema-text.ts'
 
 const change = (kind: FieldChange['change'], before: string | null = null): FieldChange => ({

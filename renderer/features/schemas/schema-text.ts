@@ -1,7 +1,7 @@
 /** Labels for schema types, compatibility levels and field changes. */
 
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { CompatibilityLevel, FieldChange, SchemaType } from '#contract/services/schemas'
+import type { CompatibilityLevel, FieldChange, SchemaType } from '#contract/kafka/schemas'
 
 export const TYPE_LABELS: Readonly<Record<SchemaType, string>> = {
   AVRO: 'Avro',

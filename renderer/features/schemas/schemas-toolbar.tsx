@@ -1,5 +1,5 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import { type CompatibilityLevel, SchemaType } from '#contract/services/schemas'
+import { type CompatibilityLevel, SchemaType } from '#contract/kafka/schemas'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { Button } from '../../ui/button.tsx'

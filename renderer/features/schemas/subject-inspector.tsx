@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { SchemaVersion, SubjectDetails } from '#contract/services/schemas'
+import type { SchemaVersion, SubjectDetails } from '#contract/kafka/schemas'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { SubjectDetails } from '#contract/services/schemas'
+import type { SubjectDetails } from '#contract/kafka/schemas'
 import { countSubjectsByType, filterSubjectRows, type SubjectRow } from './subject-row.ts'
 
 const row = (subject: string, type: SubjectDetails['type'], error: string | null = null): SubjectRow => ({

@@ -1,5 +1,5 @@
 import { matchesFilter } from '#broker/data/text/list-filter'
-import type { SchemaType, SubjectDetails, SubjectSummary } from '#contract/services/schemas'
+import type { SchemaType, SubjectDetails, SubjectSummary } from '#contract/kafka/schemas'
 
 /** A row of the subject list. `summary` and `details` are undefined until they have loaded. */
 export interface SubjectRow {

@@ -2,7 +2,7 @@
  * Converts line and column positions in a schema to text ranges, and adjusts those ranges after the user edits the
  * text.
  */
-import type { TextEdit, TextPosition } from '#contract/services/schemas'
+import type { TextEdit, TextPosition } from '#contract/kafka/schemas'
 import type { TextRange } from '../../ui/code-editor/code-editor-props.ts'
 
 /** Returns the range of the word or quoted string at a position. */

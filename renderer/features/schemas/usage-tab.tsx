@@ -1,5 +1,5 @@
 import type { UseQueryResult } from '@tanstack/react-query'
-import { MAX_SAMPLED_TOPICS } from '#contract/services/schemas'
+import { MAX_SAMPLED_TOPICS } from '#contract/kafka/schemas'
 import { useHidden } from '../../domain/access/use-hidden.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'

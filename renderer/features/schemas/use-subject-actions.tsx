@@ -1,6 +1,6 @@
 import { Copy, GitCompareArrows, History, PencilLine, Scale, Trash2 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import type { CompatibilityLevel, SchemaVersion, SubjectDetails } from '#contract/services/schemas'
+import type { CompatibilityLevel, SchemaVersion, SubjectDetails } from '#contract/kafka/schemas'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { copyText } from '../../lib/clipboard.ts'

@@ -7,7 +7,7 @@ import {
   type SchemaType,
   type SubjectDetails,
   type SubjectSummary,
-} from '#contract/services/schemas'
+} from '#contract/kafka/schemas'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { type StatsSource, type StatsView, useBatchedStats } from '../../domain/lists/use-batched-stats.ts'

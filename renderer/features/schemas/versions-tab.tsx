@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import { useMemo } from 'react'
-import type { SchemaVersion, SubjectDetails } from '#contract/services/schemas'
+import type { SchemaVersion, SubjectDetails } from '#contract/kafka/schemas'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { IconButton } from '../../ui/button.tsx'

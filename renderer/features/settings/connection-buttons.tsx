@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { ConnectionProfile } from '#contract/services/connections'
+import type { ConnectionProfile } from '#contract/app/connections'
 import { makeUniqueName } from '#logic/connections/unique-name'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionQueries, useConnections } from '../../domain/connection/connection-context.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { MaskingRules } from '#contract/services/settings'
+import type { MaskingRules } from '#contract/app/settings'
 import { addDefaultRules, DEFAULT_MASKING_RULES } from '#contract/types/default-masking'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { z } from 'zod'
-import { MAX_KEPT_RECORDS_MIB, type Settings } from '#contract/services/settings'
+import { MAX_KEPT_RECORDS_MIB, type Settings } from '#contract/app/settings'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'

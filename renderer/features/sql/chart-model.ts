@@ -5,7 +5,7 @@
 
 import { DAY_MS, MINUTE_MS } from '#broker/base/units'
 import { parseIsoTimeMs } from '#broker/data/time/record-time'
-import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 import { classifySqlType } from '#logic/sql/sql-text'
 
 const MAX_LINE_POINTS = 1_000

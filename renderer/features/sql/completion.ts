@@ -1,6 +1,6 @@
 /** Code completion and hover text for the SQL editor (DuckDB dialect). */
 
-import type { SqlColumn, SqlFunction } from '#contract/services/sql'
+import type { SqlColumn, SqlFunction } from '#contract/kafka/sql'
 import { quoteIdentifier, tokenizeSql } from '#logic/sql/sql-text'
 import type { Suggestion, Suggestions } from '../../ui/code-editor/code-editor-props.ts'
 

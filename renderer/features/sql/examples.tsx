@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
-import { isPlumbing } from '#contract/services/topics'
+import { isPlumbing } from '#contract/kafka/topics'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { AppReader } from '#contract'
-import type { SqlStatement } from '#contract/services/sql'
+import type { SqlStatement } from '#contract/kafka/sql'
 import type { ConnectionId } from '#contract/values'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'

@@ -2,8 +2,8 @@
 
 import { useEffect } from 'react'
 import { z } from 'zod'
-import { RemoteEngine } from '#contract/services/ksql'
-import { SqlScope } from '#contract/services/sql'
+import { RemoteEngine } from '#contract/kafka/ksql'
+import { SqlScope } from '#contract/kafka/sql'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 import {

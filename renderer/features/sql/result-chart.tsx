@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react'
 import { lazy, Suspense, useCallback, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
-import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Button } from '../../ui/button.tsx'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { SqlExportFormat } from '#contract/services/sql'
+import type { SqlExportFormat } from '#contract/kafka/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'

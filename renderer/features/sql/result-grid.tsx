@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 import { classifySqlType, formatRowAsJson } from '#logic/sql/sql-text'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { JsonTree, showLetters } from '../../domain/records/json-tree.tsx'

@@ -1,7 +1,7 @@
 import { CircleAlert } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/services/sql'
+import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/kafka/sql'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'

@@ -3,7 +3,7 @@
 import { formatBytes } from '#broker/data/text/format-bytes'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/services/sql'
+import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/kafka/sql'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { FILE_CHUNK_BYTES } from '#contract/services/sql'
+import { FILE_CHUNK_BYTES } from '#contract/kafka/sql'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { bytesToBase64 } from '../../lib/bytes.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'

@@ -3,7 +3,7 @@
  * started it.
  */
 import { useQueryClient } from '@tanstack/react-query'
-import type { SqlProgress, SqlScope, SqlStatement } from '#contract/services/sql'
+import type { SqlProgress, SqlScope, SqlStatement } from '#contract/kafka/sql'
 import type { ConnectionId } from '#contract/values'
 import { findSqlParameters, type SqlSpan, splitSqlStatements } from '#logic/sql/sql-text'
 import { useClient } from '../../bridge/client-context.tsx'

@@ -1,6 +1,6 @@
 import { Rows3 } from 'lucide-react'
-import type { TopicSummary } from '#contract/services/topics'
-import { isPlumbing } from '#contract/services/topics'
+import type { TopicSummary } from '#contract/kafka/topics'
+import { isPlumbing } from '#contract/kafka/topics'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import {
   type PaletteTargetSource,

@@ -1,4 +1,4 @@
-import type { PartitionDetail, TopicDetail } from '#contract/services/topics'
+import type { PartitionDetail, TopicDetail } from '#contract/kafka/topics'
 import { BrokerChip, ReplicaChips } from '../../domain/cluster/broker-chip.tsx'
 import { Bytes, Count, MissingValue, OffsetText } from '../../domain/values/values.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import { formatBytes } from '#broker/data/text/format-bytes'
-import type { PartitionDetail } from '#contract/services/topics'
+import type { PartitionDetail } from '#contract/kafka/topics'
 import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { z } from 'zod'
 import { plural } from '#broker/data/text/format-number'
-import type { PartitionDetail, TopicDetail } from '#contract/services/topics'
+import type { PartitionDetail, TopicDetail } from '#contract/kafka/topics'
 import { findRecordDeletionProblem } from '#logic/changes/record-deletion'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

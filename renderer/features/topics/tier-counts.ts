@@ -1,4 +1,4 @@
-import type { PartitionDetail } from '#contract/services/topics'
+import type { PartitionDetail } from '#contract/kafka/topics'
 
 /** The numbers of offsets by place. If the broker does not report its copies, `local` includes `both`. */
 export type TierCounts = Readonly<Record<'remote' | 'both' | 'local', number>>

@@ -3,7 +3,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { plural } from '#broker/data/text/format-number'
 import { sumKnown } from '#contract/figure'
-import type { PartitionDetail, TopicDetail } from '#contract/services/topics'
+import type { PartitionDetail, TopicDetail } from '#contract/kafka/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

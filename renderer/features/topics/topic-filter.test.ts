@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { exactFigure } from '#contract/figure'
-import type { TopicStats, TopicSummary } from '#contract/services/topics'
+import type { TopicStats, TopicSummary } from '#contract/kafka/topics'
 import { FILTER_PRESETS, parseTopicFilter } from './topic-filter.ts'
 import type { TopicRow } from './topic-row.ts'
 

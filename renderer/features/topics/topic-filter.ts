@@ -4,7 +4,7 @@
  * state. A quoted word is never a keyword.
  */
 import { isZero, numberOf } from '#contract/figure'
-import type { TopicSummary } from '#contract/services/topics'
+import type { TopicSummary } from '#contract/kafka/topics'
 import {
   type FilterCondition,
   type FilterLanguage,

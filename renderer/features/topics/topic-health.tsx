@@ -1,4 +1,4 @@
-import type { TopicSummary } from '#contract/services/topics'
+import type { TopicSummary } from '#contract/kafka/topics'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 
 interface Health {

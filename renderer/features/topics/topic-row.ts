@@ -1,4 +1,4 @@
-import type { TopicLag, TopicRates, TopicStats, TopicSummary } from '#contract/services/topics'
+import type { TopicLag, TopicRates, TopicStats, TopicSummary } from '#contract/kafka/topics'
 import { createObjectCache } from '../../lib/object-cache.ts'
 
 /** A row of the topic list. All fields except `topic` are undefined until they are loaded. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { PartitionDetail, TopicDetail } from '#contract/services/topics'
+import type { PartitionDetail, TopicDetail } from '#contract/kafka/topics'
 import { calculateTopicTotals, describeTopicHealth, relativeSize } from './topic-totals.ts'
 
 const partition = (index: number, overrides: Partial<PartitionDetail> = {}): PartitionDetail => ({

@@ -1,7 +1,7 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import { explainCaveats } from '#contract/caveat'
 import { type Figure, sumKnown, withDoubt } from '#contract/figure'
-import type { TopicDetail } from '#contract/services/topics'
+import type { TopicDetail } from '#contract/kafka/topics'
 import type { StateTone } from '../../ui/badge.tsx'
 
 const UNREAD_REASON = 'Some partitions could not be read.'

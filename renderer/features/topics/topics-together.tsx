@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useLayoutEffect } from 'react'
-import { MAX_SCAN_TOPICS } from '#contract/services/messages'
+import { MAX_SCAN_TOPICS } from '#contract/kafka/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useMessagesTab } from '../../domain/records/messages-tab.ts'

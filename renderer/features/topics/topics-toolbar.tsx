@@ -1,7 +1,7 @@
 import { Ellipsis, FolderTree } from 'lucide-react'
 import { plural } from '#broker/data/text/format-number'
 import { sumFigures } from '#contract/figure'
-import { MAX_CHANGES } from '#contract/services/changes'
+import { MAX_CHANGES } from '#contract/kafka/changes'
 import { ListCount, ListFilter, QuickFilters } from '../../domain/lists/list-filter.tsx'
 import { ReadTogetherButton } from '../../domain/topics/read-together.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'

@@ -14,7 +14,7 @@ import {
   Workflow,
 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import type { TopicSummary } from '#contract/services/topics'
+import type { TopicSummary } from '#contract/kafka/topics'
 import { findRecordDeletionProblem } from '#logic/changes/record-deletion'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -7,7 +7,7 @@ import {
   type TopicRates,
   type TopicStats,
   type TopicSummary,
-} from '#contract/services/topics'
+} from '#contract/kafka/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { type StatsSource, type StatsView, useBatchedStats } from '../../domain/lists/use-batched-stats.ts'

@@ -1,6 +1,6 @@
 import { useQueries } from '@tanstack/react-query'
 import type { Figure } from '#contract/figure'
-import type { TopicConsumer } from '#contract/services/topics'
+import type { TopicConsumer } from '#contract/kafka/topics'
 import type { GroupVerdict } from '#contract/types/verdict'
 import { maxDelay } from '#logic/health/lag'
 import { useClient } from '../../bridge/client-context.tsx'

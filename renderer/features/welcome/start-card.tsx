@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { plural } from '#broker/data/text/format-number'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { ClientSnippets } from '../../domain/local-cluster/client-snippets.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

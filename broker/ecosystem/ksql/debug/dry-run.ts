@@ -49,7 +49,7 @@ export class DryRun {
     this.summary = new RunSummary(plan.replay, input.items)
   }
 
-  /** Yields the events `progress` and `items` of `contract/services/stream-debug.ts`. Returns the run and the rest of its description. */
+  /** Yields the events `progress` and `items` of `contract/kafka/stream-debug.ts`. Returns the run and the rest of its description. */
   static async *open(server: KsqlServer, request: DryRunRequest, signal: AbortSignal) {
     const plan = await planDryRun(server, request.text)
     const { ranges, caveats, input } = yield* loadInput(server, plan, { ...request, signal })

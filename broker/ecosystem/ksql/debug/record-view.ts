@@ -1,4 +1,4 @@
-/** Records as the debugger shows them. `contract/services/stream-debug.ts` has the same types. */
+/** Records as the debugger shows them. `contract/kafka/stream-debug.ts` has the same types. */
 import type { RecordOrigin } from '../../streams/index.ts'
 import { createCellWriter } from '../formats/cell-writer.ts'
 import type { Expression } from '../language/ast.ts'

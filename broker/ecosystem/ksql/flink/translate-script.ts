@@ -24,7 +24,7 @@ interface Request {
   readonly signal: AbortSignal
 }
 
-/** Returns `FlinkTranslation` of `contract/services/ksql.ts`, with the topics. Without a query, it declares the last source. @throws KsqlError */
+/** Returns `FlinkTranslation` of `contract/kafka/ksql.ts`, with the topics. Without a query, it declares the last source. @throws KsqlError */
 export async function translateScript(server: KsqlServer, { steps: all, target, signal }: Request) {
   const steps = [...all]
   const queries = steps.filter(({ statement }) => queryOf(statement) !== null)

@@ -1,4 +1,4 @@
-/** The routes of the query page and the dry run. `contract/services/stream-debug.ts` describes their answers, which are lines of JSON. */
+/** The routes of the query page and the dry run. `contract/kafka/stream-debug.ts` describes their answers, which are lines of JSON. */
 import { z } from 'zod'
 import { delay } from '../../../base/clock.ts'
 import { HttpError } from '../../../system/http/http-error.ts'

@@ -1,4 +1,4 @@
-/** Turns answers and rows into the events of `contract/services/ksql.ts`. Cells are text, so that no number is rounded. */
+/** Turns answers and rows into the events of `contract/kafka/ksql.ts`. Cells are text, so that no number is rounded. */
 
 import { createHash } from 'node:crypto'
 import type { Clock } from '../../../base/clock.ts'

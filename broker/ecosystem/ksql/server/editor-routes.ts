@@ -1,4 +1,4 @@
-/** The routes for Loupe's own editor and command. `contract/services/ksql.ts` describes their answers, which are lines of JSON. */
+/** The routes for Loupe's own editor and command. `contract/kafka/ksql.ts` describes their answers, which are lines of JSON. */
 
 import { z } from 'zod'
 import { HttpError } from '../../../system/http/http-error.ts'

@@ -11,7 +11,7 @@ import { createHash, randomBytes } from 'node:crypto'
 import { listSecretParts } from '#broker/data/text/config-secrets'
 import { hideSecrets } from '#broker/ecosystem/connect/index'
 import { AppError } from '#contract/errors'
-import { type ConnectorConfig, OWN_WORKER } from '#contract/services/connect'
+import { type ConnectorConfig, OWN_WORKER } from '#contract/kafka/connect'
 import type { ConnectionId } from '#contract/values'
 import {
   CONNECTOR_MASK,

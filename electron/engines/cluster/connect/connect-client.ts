@@ -11,7 +11,7 @@ import type { HttpEndpoint, HttpResponse } from '#broker/system/http/http-client
 import { ServiceClient, type ServiceRequest } from '#broker/system/http/service-client'
 import type { ServiceError } from '#broker/system/http/service-error'
 import { AppError, type AppErrorCode } from '#contract/errors'
-import type { ConnectorConfig, ConnectorOffset, ConnectWorker } from '#contract/services/connect'
+import type { ConnectorConfig, ConnectorOffset, ConnectWorker } from '#contract/kafka/connect'
 import { fromServiceError } from '../../../runtime/service-failure.ts'
 import { otherVersionError } from './other-version.ts'
 

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { type KafkaClient, KafkaError } from '#broker'
 import { hasGroupOffsets } from '#broker/ecosystem/connect/index'
 import { AppError } from '#contract/errors'
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 import type { ConnectClient } from './connect-client.ts'
 
 /** Returns null if that is unknown: a Java worker reports only the offsets of a connector that exists. */

@@ -1,6 +1,6 @@
 /** Reads the configs of all connectors, and the topics to which the sources have written (KIP-558). */
 import { z } from 'zod'
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 import { type ConnectClient, connectorPath } from './connect-client.ts'
 

@@ -4,8 +4,8 @@ import { clampInt64, type Int64, int64FromJson, int64ToJson } from '#broker/base
 import { partitionKey } from '#broker/base/partition-key'
 import { formatNames } from '#broker/data/text/format-names'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
-import type { OffsetsResult } from '#contract/services/offsets'
+import type { ClusterChange } from '#contract/kafka/changes'
+import type { OffsetsResult } from '#contract/kafka/offsets'
 import type { GroupPosition, GroupState, TopicPartition } from './group-positions.ts'
 
 export interface SavedOffset extends TopicPartition {

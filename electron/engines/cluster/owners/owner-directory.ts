@@ -2,7 +2,7 @@
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import type { OwnerLabel } from '#contract/services/topics'
+import type { OwnerLabel } from '#contract/kafka/topics'
 import type { ConnectionId } from '#contract/values'
 import { SlowSources } from '../../../runtime/slow-sources.ts'
 import type { ClusterAndConnectAccess } from '../connect/connect-access.ts'

@@ -2,7 +2,7 @@
  * Decides which service owns a topic or a group, from the configs of the services and their documented default names.
  * What has no owner belongs to a user. It does no I/O: `read-owner-facts.ts` reads the facts.
  */
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 
 const NOUNS = {
   kafka: 'Kafka',

@@ -3,7 +3,7 @@
 import type { KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { type Caveat, toFailureCaveat } from '#contract/caveat'
-import type { KsqlQuery, KsqlSource } from '#contract/services/ksql'
+import type { KsqlQuery, KsqlSource } from '#contract/kafka/ksql'
 import { type ConnectClient } from '../connect/connect-client.ts'
 import { readWrittenTopics } from '../connect/read-written-topics.ts'
 import { listGroupsOfAllCoordinators } from '../view/missing-coordinators.ts'

@@ -7,7 +7,7 @@ import {
   PERMISSION,
   RESOURCE,
 } from '#broker/security/acl'
-import { Acl, AclResourceType } from '#contract/services/acls'
+import { Acl, AclResourceType } from '#contract/kafka/acls'
 
 const OPERATION_IDS = { ALL: ALL_OPERATIONS, ...OPERATION }
 

@@ -1,5 +1,5 @@
 import type { KafkaClient } from '#broker'
-import type { ListedAcls } from '#contract/services/acls'
+import type { ListedAcls } from '#contract/kafka/acls'
 
 const AUTHORIZER_CONFIG = 'authorizer.class.name'
 const SUPER_USERS_CONFIG = 'super.users'

@@ -3,7 +3,7 @@ import { formatNames } from '#broker/data/text/format-names'
 import { describeCluster } from '#broker/protocol/generated/describe-cluster'
 import { metadata } from '#broker/protocol/generated/metadata'
 import { OPERATION } from '#broker/security/acl'
-import type { Permission } from '#contract/services/access'
+import type { Permission } from '#contract/kafka/access'
 import { STATS_TIMEOUT_MS } from '../offsets/read-offsets.ts'
 import type { ClusterView } from '../view/cluster-view.ts'
 

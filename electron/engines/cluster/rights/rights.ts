@@ -20,7 +20,7 @@ import { metadata } from '#broker/protocol/generated/metadata'
 import { errorNameOf } from '#broker/protocol/kafka-error'
 import { ALL_OPERATIONS, OPERATION, PATTERN, PERMISSION, RESOURCE, WILDCARD } from '#broker/security/acl'
 import { type Caveat, incomplete, type ListSubject } from '#contract/caveat'
-import { AclOperation } from '#contract/services/acls'
+import { AclOperation } from '#contract/kafka/acls'
 import { SharedRead } from '../view/shared-read.ts'
 import { RIGHTS_MAX_AGE_MS } from './refusals.ts'
 

@@ -1,6 +1,6 @@
 /** Treats the streams, tables and INSERT queries of streaming SQL as named objects, each defined by one statement. */
 import { KsqlError, parseStatement, type Span, tokenize } from '#broker/ecosystem/ksql/index'
-import type { KsqlQuery, KsqlSource } from '#contract/services/ksql'
+import type { KsqlQuery, KsqlSource } from '#contract/kafka/ksql'
 
 export interface SqlObject {
   readonly name: string

@@ -1,6 +1,6 @@
 /** Converts the configs of a DescribeConfigs response for the UI. */
 import type { ConfigDescription } from '#broker'
-import type { ConfigEntry, ConfigSource } from '#contract/services/brokers'
+import type { ConfigEntry, ConfigSource } from '#contract/kafka/brokers'
 
 /** Maps Kafka's `ConfigSource` ids to names. */
 const SOURCES_BY_ID: Readonly<Record<number, ConfigSource>> = {

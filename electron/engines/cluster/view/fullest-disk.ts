@@ -1,5 +1,5 @@
 /** One full disk takes its replicas offline, however much space the broker's other disks have. */
-import type { Broker } from '#contract/services/brokers'
+import type { Broker } from '#contract/kafka/brokers'
 
 type Disk = NonNullable<Broker['fullestDisk']>
 

@@ -1,7 +1,7 @@
 import type { KafkaClient } from '#broker'
 import { formatNames } from '#broker/data/text/format-names'
 import { incomplete } from '#contract/caveat'
-import { EntityQuotas, QuotaName } from '#contract/services/quotas'
+import { EntityQuotas, QuotaName } from '#contract/kafka/quotas'
 
 /** Returns the quotas of Apache Kafka's types, and a sentence about those of a vendor's own types, if there are any. */
 export async function listQuotas(

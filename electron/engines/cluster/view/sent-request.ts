@@ -3,7 +3,7 @@
  * It is stored: add a version of `StoredDoubt` if a field changes.
  */
 import { z } from 'zod'
-import { ClusterChange } from '#contract/services/changes'
+import { ClusterChange } from '#contract/kafka/changes'
 import { Identity, Int64 } from '#contract/values'
 
 const OfPartition = { topic: z.string(), partition: z.number().int() }

@@ -1,5 +1,5 @@
 import type { CopyFile } from '#broker/server/loupe-file/copy-file'
-import type { CopySummary } from '#contract/services/exact-copy'
+import type { CopySummary } from '#contract/kafka/exact-copy'
 
 const OLD_MASKING_NOTE =
   'Loupe 0.3.0 created this file, so it may expose more data than these lists show: the rest of a partly masked text, broken JSON, and unknown fields of Protobuf.'

@@ -1,7 +1,7 @@
 /** The groups and rates of a cluster, which the history service provides and the flow service shows. */
 import { type Caveat } from '#contract/caveat'
 import type { Figure } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 
 export interface GroupTraffic extends Pick<GroupStats, 'groupId'> {
   readonly delay: Figure | null

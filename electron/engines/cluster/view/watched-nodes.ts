@@ -1,6 +1,6 @@
 /** The states of the nodes in the local cluster, as reported by the supervisor that runs them. */
 import type { ClusterStall } from '#broker'
-import type { NodeState } from '#contract/services/local-cluster'
+import type { NodeState } from '#contract/kafka/local-cluster'
 
 /** The state of one node. */
 export interface WatchedNode {

@@ -1,7 +1,7 @@
 /** Compares two clusters, and adapts each change to the target. */
 
 import { advice, mergeCaveats } from '#contract/caveat'
-import type { ClusterDifference, ObjectScope } from '#contract/services/config-files'
+import type { ClusterDifference, ObjectScope } from '#contract/kafka/config-files'
 import { listAclMistakes } from '#logic/access/acl-mistakes'
 import { findOwnPrincipal } from '../../cluster/rights/own-principal.ts'
 import { findMinInSyncRisk } from '../cluster-state.ts'

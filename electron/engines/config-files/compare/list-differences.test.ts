@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Acl } from '#contract/services/acls'
+import { Acl } from '#contract/kafka/acls'
 import { createEmptyState } from '../cluster-state.ts'
 import type { LiveState } from '../read-live-state.ts'
 import { listDifferences } from './list-differences.ts'

@@ -1,10 +1,10 @@
 /** Lists the differences of two states, with the value of each side. It does no I/O. */
 
-import { type Acl, aclKey, aclText, toKafkaCliName } from '#contract/services/acls'
-import type { ClusterChange } from '#contract/services/changes'
-import type { ClusterDifference } from '#contract/services/config-files'
-import { entityKey, formatQuotaEntity, QuotaName } from '#contract/services/quotas'
-import { formatRole } from '#contract/services/roles'
+import { type Acl, aclKey, aclText, toKafkaCliName } from '#contract/kafka/acls'
+import type { ClusterChange } from '#contract/kafka/changes'
+import type { ClusterDifference } from '#contract/kafka/config-files'
+import { entityKey, formatQuotaEntity, QuotaName } from '#contract/kafka/quotas'
+import { formatRole } from '#contract/kafka/roles'
 import { formatReplicas } from '../cluster-state.ts'
 import { type Difference, diffStates } from '../diff-states.ts'
 import { toPortableConfig } from '../format-state.ts'

@@ -11,8 +11,8 @@ import {
   getChangedObjectName,
   getConfirmationText,
   MAX_CHANGES,
-} from '#contract/services/changes'
-import { CopySpec, MAX_SKIPPED_RECORDS, TopicTarget } from '#contract/services/copy'
+} from '#contract/kafka/changes'
+import { CopySpec, MAX_SKIPPED_RECORDS, TopicTarget } from '#contract/kafka/copy'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
 import { listAclMistakes } from '#logic/access/acl-mistakes'

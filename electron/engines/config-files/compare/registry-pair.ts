@@ -12,7 +12,7 @@ import { addVersion, describeLoss, findVersion } from '#broker/client/registry/s
 import { type WholeSchema, withoutInheriting } from '#broker/client/registry/whole-schema'
 import { nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
-import type { SchemaReference } from '#contract/services/schemas'
+import type { SchemaReference } from '#contract/kafka/schemas'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 import type { RegistryReader } from '../../decode/registry-reader.ts'
 import { type LiveCluster, openRegistry } from '../read-live-state.ts'

@@ -3,16 +3,16 @@
  * The change of a removal contains the additions, so it replaces their change. It does no I/O.
  */
 
-import type { ClusterChange } from '#contract/services/changes'
-import type { ClusterDifference } from '#contract/services/config-files'
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ClusterChange } from '#contract/kafka/changes'
+import type { ClusterDifference } from '#contract/kafka/config-files'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 import {
   expandRole,
   formatRole,
   NamedResourceType,
   type RoleDefinition,
   RoleResourceType,
-} from '#contract/services/roles'
+} from '#contract/kafka/roles'
 import { listChangedSettings, maskSecrets } from '#logic/connect/connector-secrets'
 import type { ClusterState, ConnectorState } from '../cluster-state.ts'
 import { toPortableConfig } from '../format-state.ts'

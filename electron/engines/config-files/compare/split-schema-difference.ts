@@ -6,7 +6,7 @@ import {
   toComparable,
   withoutFields,
 } from '#broker/client/registry/open-fields'
-import type { ClusterDifference } from '#contract/services/config-files'
+import type { ClusterDifference } from '#contract/kafka/config-files'
 import type { SchemaState } from '../cluster-state.ts'
 
 /** Returns the target's fields, with those of the source of which the target lacks a part. */

@@ -1,5 +1,6 @@
 /** The methods of the thread that makes exact copies. Both sides come from one build, so nothing is validated. */
 import { z } from 'zod'
+import type { MaskingRules } from '#contract/app/settings'
 import { query, stream } from '#contract/define'
 import type {
   CopySummary,
@@ -7,8 +8,7 @@ import type {
   ExactCopySpec,
   MaskingChoices,
   MaskingPreview,
-} from '#contract/services/exact-copy'
-import type { MaskingRules } from '#contract/services/settings'
+} from '#contract/kafka/exact-copy'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ClusterAddress } from '../../cluster/view/cluster-access.ts'
 

@@ -3,7 +3,7 @@ import { SeededRandom } from '#broker/base/random'
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { listSeeds } from '#broker/testing/case-counts'
-import { DEFAULT_SETTINGS } from '#contract/services/settings'
+import { DEFAULT_SETTINGS } from '#contract/app/settings'
 import samples from '../../../testing/plain-samples/samples.json' with { type: 'json' }
 import { decodeDetectedValue } from '../../decode/payload-format.ts'
 import { PayloadReader } from '../payload-reader.ts'

@@ -12,13 +12,13 @@ import { isVendorKey } from '#broker/data/serde/vendor-frame'
 import { MASK } from '#broker/data/text/mask'
 import type { RecordHeader, RecordView } from '#broker/protocol/record'
 import { readSchemaFrame, SCHEMA_HEADERS } from '#broker/protocol/schema-frame'
+import type { MaskingRules } from '#contract/app/settings'
 import {
   type CopyPlace,
   type MaskingChoices,
   type MaskingReport,
   NO_FIELD_LABELS,
-} from '#contract/services/exact-copy'
-import type { MaskingRules } from '#contract/services/settings'
+} from '#contract/kafka/exact-copy'
 import { STREAMS_TOPIC } from '../../cluster/owners/owners.ts'
 import { tryEncodeText } from '../../write/encode-text.ts'
 import { parseOrNull } from '../embedded-json.ts'

@@ -3,7 +3,7 @@
  * the last such record, so Loupe reads the log. A range stays contiguous, and includes the newer records in between.
  */
 import type { RecordView } from '#broker/protocol/record'
-import type { ExactCopySpec } from '#contract/services/exact-copy'
+import type { ExactCopySpec } from '#contract/kafka/exact-copy'
 import { listRecords, type OffsetRange } from './edit-batch.ts'
 import type { Reading, SourceLog } from './source-log.ts'
 

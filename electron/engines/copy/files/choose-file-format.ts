@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { refusal } from '#contract/errors'
-import type { FileTarget } from '#contract/services/copy'
-import { ExportFormat } from '#contract/services/messages'
+import type { FileTarget } from '#contract/kafka/copy'
+import { ExportFormat } from '#contract/kafka/messages'
 import { FORMAT_LABELS } from '#logic/copies/file-layout'
 import { isForeignFileName } from '../../../runtime/export-file.ts'
 

@@ -5,7 +5,7 @@ import type { MaskContext, Masker } from '#broker/data/masking/masker'
 import { isJson, readText } from '#broker/data/serde/text-decoder'
 import { MASK } from '#broker/data/text/mask'
 import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import type { FileTarget } from '#contract/services/copy'
+import type { FileTarget } from '#contract/kafka/copy'
 import {
   recordAsCsv,
   recordAsFlatJson,

@@ -1,6 +1,6 @@
 /** The rows of a file, in a form that is the same for all formats. */
 import { jsonStringsOr } from '#broker/data/paths/json-tokens'
-import type { FileLayout } from '#contract/services/copy'
+import type { FileLayout } from '#contract/kafka/copy'
 
 /** Null is a missing value. */
 export type Cell = {

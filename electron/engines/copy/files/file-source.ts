@@ -3,7 +3,7 @@
 import path from 'node:path'
 import { approximate } from '#contract/caveat'
 import { AppError, refusal } from '#contract/errors'
-import type { ColumnMapping, FileLayout, FileSource } from '#contract/services/copy'
+import type { ColumnMapping, FileLayout, FileSource } from '#contract/kafka/copy'
 import { allowChoice } from '#contract/types/write-plan'
 import { FORMAT_LABELS } from '#logic/copies/file-layout'
 import { normalizeColumnName } from '#logic/files/text-table'

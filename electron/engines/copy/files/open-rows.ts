@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { isJson } from '#broker/data/serde/text-decoder'
 import { AppError, listChoices } from '#contract/errors'
-import type { FileSource, ImportFormat } from '#contract/services/copy'
+import type { FileSource, ImportFormat } from '#contract/kafka/copy'
 import { FORMAT_LABELS } from '#logic/copies/file-layout'
 import { judgeFirstRow } from '#logic/files/table-header'
 import { openAvroRows } from './avro-rows.ts'

@@ -1,5 +1,5 @@
 /** Names what the rows of a SQL result cannot tell about the records that they came from. */
-import type { ColumnMapping } from '#contract/services/copy'
+import type { ColumnMapping } from '#contract/kafka/copy'
 import type { FileRow } from './file-rows.ts'
 
 const ADVICE = 'To keep the records as they are, copy the topic itself.'

@@ -1,7 +1,7 @@
 /** A new topic needs as many partitions as the whole file names, and parsing a file twice would double the time of its import. */
 import fs from 'node:fs'
 import { MIB } from '#broker/base/units'
-import type { FileLayout } from '#contract/services/copy'
+import type { FileLayout } from '#contract/kafka/copy'
 
 /** How an export starts each line. */
 const LINE_START = /^\{"partition":(\d{1,9}),"offset":/

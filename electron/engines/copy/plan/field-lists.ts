@@ -1,5 +1,5 @@
 /** Collects what masking does to each field of some records. A field that is not proven to be replaced is listed as readable. */
-import type { MaskedFields } from '#contract/services/exact-copy'
+import type { MaskedFields } from '#contract/kafka/exact-copy'
 import type { PayloadPart } from '../../decode/schema-payload.ts'
 
 /** The keys of a map can give each record new fields. Beyond this limit, `*` stands for the rest of a topic. */

@@ -1,7 +1,7 @@
 /** What a rule hides stays readable nowhere in a record, and different keys stay different. */
 import { expect, it } from 'vitest'
-import type { CopyRule, CopySpec } from '#contract/services/copy'
-import { DEFAULT_SETTINGS } from '#contract/services/settings'
+import { DEFAULT_SETTINGS } from '#contract/app/settings'
+import type { CopyRule, CopySpec } from '#contract/kafka/copy'
 import { parseRuleTarget } from '#logic/copies/rule-target'
 import { PayloadReader } from '../payload-reader.ts'
 import { Pipeline } from '../pipeline.ts'

@@ -1,7 +1,7 @@
 /** Makes the `WritePlan` of a copy or an import. */
 import { type KafkaClient, systemRuntime } from '#broker'
-import type { TopicTarget } from '#contract/services/copy'
-import { MAX_RECORD_TYPES } from '#contract/services/producing'
+import type { TopicTarget } from '#contract/kafka/copy'
+import { MAX_RECORD_TYPES } from '#contract/kafka/producing'
 import { type PartPlan, type WritePlan, withPartitioner } from '#contract/types/write-plan'
 import { openRegistry } from '../../decode/open-registry.ts'
 import { SchemaDecoders } from '../../decode/schema-decoders.ts'

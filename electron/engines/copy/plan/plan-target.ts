@@ -3,7 +3,7 @@
 import { type KafkaClient, type OffsetRange, systemRuntime } from '#broker'
 import type { RegistryEndpoint } from '#broker/client/registry/registry-client'
 import { advice, approximate, type Caveat } from '#contract/caveat'
-import type { CopyRule, TopicTarget } from '#contract/services/copy'
+import type { CopyRule, TopicTarget } from '#contract/kafka/copy'
 import { type TopicConfigs, type WritePlan, withPartitioner } from '#contract/types/write-plan'
 import { detectPartitioner, MIN_KEYS, PARTITIONERS } from '../../cluster/view/key-partition.ts'
 import { CURRENT_TIME, TopicRules } from '../../write/topic-rules.ts'

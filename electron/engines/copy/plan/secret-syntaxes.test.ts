@@ -4,8 +4,8 @@ import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { Masker } from '#broker/data/masking/masker'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
-import type { CopyRule } from '#contract/services/copy'
-import { DEFAULT_SETTINGS } from '#contract/services/settings'
+import { DEFAULT_SETTINGS } from '#contract/app/settings'
+import type { CopyRule } from '#contract/kafka/copy'
 import {
   GUESSED_LISTS,
   GUESSED_TEXTS,

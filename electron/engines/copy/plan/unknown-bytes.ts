@@ -1,7 +1,7 @@
 /** Finds out whether the decoded text of a key or value shows all of its bytes. */
 
 import { readContainerHeader } from '#broker/data/serde/avro/avro-container'
-import { NO_FIELD_LABELS } from '#contract/services/exact-copy'
+import { NO_FIELD_LABELS } from '#contract/kafka/exact-copy'
 import type { PayloadPart } from '../../decode/schema-payload.ts'
 import { tryEncodeText } from '../../write/encode-text.ts'
 import type { PayloadReader } from '../payload-reader.ts'

@@ -1,7 +1,7 @@
 /** Reports the rules that find nothing in the sample. A mask with a typing error would copy in clear what it should hide. */
 
 import { findNearestName } from '#broker/data/text/nearest-name'
-import type { CopyRule } from '#contract/services/copy'
+import type { CopyRule } from '#contract/kafka/copy'
 import { pathText } from '#logic/filter/condition'
 import { findNearestField, sampleFields } from '#logic/records/field-samples'
 import type { TextRecord } from '#logic/records/record-text'

@@ -1,6 +1,6 @@
 /** A schema with everything that another registry needs to register it. */
 import { z } from 'zod'
-import { RegistryFields, SchemaType } from '#contract/services/schemas'
+import { RegistryFields, SchemaType } from '#contract/kafka/schemas'
 
 const Definition = z.object({
   type: SchemaType,

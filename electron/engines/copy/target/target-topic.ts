@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
 import { findCoordinator } from '#broker/protocol/generated/find-coordinator'
-import { COPY_ID_PREFIX } from '#contract/services/copy'
+import { COPY_ID_PREFIX } from '#contract/kafka/copy'
 import type { TopicConfigs } from '#contract/types/write-plan'
 import {
   addOfflineCoordinators,

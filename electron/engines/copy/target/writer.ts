@@ -1,6 +1,6 @@
 import type { OffsetRange } from '#broker'
 import { type Caveat } from '#contract/caveat'
-import type { SchemaMapping } from '#contract/services/copy'
+import type { SchemaMapping } from '#contract/kafka/copy'
 import type { Checkpoint } from '../checkpoint.ts'
 import type { SourceRecord } from '../source-record.ts'
 

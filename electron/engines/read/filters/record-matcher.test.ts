@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readBatchHeader } from '#broker/protocol/record-batch'
 import { BatchRecordReader, encodeBatch } from '#broker/protocol/record-batch-records'
-import type { ScanInput } from '#contract/services/messages'
+import type { ScanInput } from '#contract/kafka/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 import { toRecordFilters } from '#logic/filter/condition'
 import { parseFilterText } from '#logic/filter/parse-expression'

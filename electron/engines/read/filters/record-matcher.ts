@@ -5,7 +5,7 @@
 import type { RecordView } from '#broker'
 import { TimeLimitError, TimeLimiter } from '#broker/system/threads/time-limit'
 import { AppError } from '#contract/errors'
-import type { RecordPlace, ScanInput } from '#contract/services/messages'
+import type { RecordPlace, ScanInput } from '#contract/kafka/messages'
 import type { RecordDecoder } from '../../decode/record-decoder.ts'
 import { compilePredicate } from './predicate.ts'
 import { compileFilter, type RecordTest } from './record-filter.ts'

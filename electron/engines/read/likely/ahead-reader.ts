@@ -5,7 +5,7 @@
  */
 import { type FetchedPartition, KafkaError, type OffsetRange } from '#broker'
 import { FetchedBatches } from '#broker/client/records/fetched-batches'
-import type { ScanInput } from '#contract/services/messages'
+import type { ScanInput } from '#contract/kafka/messages'
 import { type Span, spanAll } from '#logic/records/offset-set'
 import type { PartitionCursor } from '../scan/scan-cursor.ts'
 import type { ScanRun } from '../scan/scan-run.ts'

@@ -3,7 +3,7 @@
  * that stops at its limit has sent at least the rows that it would have sent without them.
  */
 import { type Int64, int64FromJson } from '#broker/base/int64'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { Direction, PartitionCursor } from '../scan/scan-cursor.ts'
 
 export class EarlyRows {

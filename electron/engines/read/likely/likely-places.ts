@@ -5,7 +5,7 @@
 import { setMaxListeners } from 'node:events'
 import { KafkaError, type OffsetRange } from '#broker'
 import { KIB, MIB } from '#broker/base/units'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { LikelyFirst } from '#contract/types/search-plan'
 import { SHARED_LINK_BYTES } from '../../cluster/fetching/link-share.ts'
 import type { AheadSource } from '../../cluster/fetching/long-read-source.ts'

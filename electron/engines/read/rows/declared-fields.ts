@@ -4,7 +4,7 @@ import { followPointer } from '#broker/data/serde/json-text/exact-json'
 import type { SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
 import type { TextSchema } from '#broker/data/serde/text-schema'
 import { TYPE_PHRASES } from '#broker/model/fixed-phrases'
-import { MAX_FIELD_COLUMNS } from '#contract/services/views'
+import { MAX_FIELD_COLUMNS } from '#contract/app/views'
 import type { DeclaredField } from '#contract/types/declared-field'
 
 const MAX_PATH_LENGTH = 4

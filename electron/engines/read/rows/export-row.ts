@@ -1,7 +1,7 @@
 /** A row of an export: a record with its complete payloads. */
 import type { BatchHeader, RecordView } from '#broker'
 import { isJson } from '#broker/data/serde/text-decoder'
-import type { PayloadPreview, RecordPreview } from '#contract/services/messages'
+import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import type { PayloadFormat } from '#contract/types/payload-formats'
 import type { TextRecord } from '#logic/records/record-text'
 import type { DecodedPayload, PayloadPart } from '../../decode/schema-payload.ts'

@@ -1,6 +1,6 @@
 /** Creates the rows of `readRows`. */
 
-import type { PayloadPreview } from '#contract/services/messages'
+import type { PayloadPreview } from '#contract/kafka/messages'
 import { cutToRootCause, isStackTraceHeader } from '#logic/records/stack-trace'
 import type { RowContent } from '../header-rows.ts'
 import { toExportRow } from './export-row.ts'

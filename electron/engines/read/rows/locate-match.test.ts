@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { RecordView } from '#broker'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 import { toRecordFilter } from '#logic/filter/condition'

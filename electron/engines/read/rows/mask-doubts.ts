@@ -6,7 +6,7 @@
 import { ValueView } from '#broker/data/paths/value-view'
 import { WRAPPER_NAMES } from '#broker/data/paths/wrappers'
 import { MASK, showsMask } from '#broker/data/text/mask'
-import type { ScanInput } from '#contract/services/messages'
+import type { ScanInput } from '#contract/kafka/messages'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { listTypedTextFilters } from '#logic/filter/typed-text'
 import { FieldReader } from '../filters/field-reader.ts'

@@ -6,7 +6,7 @@
 import type { RecordView } from '#broker'
 import type { MaskContext, Masker } from '#broker/data/masking/masker'
 import { MASK } from '#broker/data/text/mask'
-import type { Payload, PayloadPreview, RecordPreview } from '#contract/services/messages'
+import type { Payload, PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import { findDecoded, showsNumberKey } from '../filters/masked-view.ts'
 import { type ExportRow, isExportRow } from './export-row.ts'
 

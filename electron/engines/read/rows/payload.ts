@@ -8,7 +8,7 @@ import {
   VALUE_CHUNK_BYTES,
   type ValueChunk,
   WIDE_PREVIEW_CHARACTERS,
-} from '#contract/services/messages'
+} from '#contract/kafka/messages'
 import type { PayloadFormat } from '#contract/types/payload-formats'
 import { formatHex, isUtf8 } from '../../decode/payload-format.ts'
 import type { DecodedPayload } from '../../decode/schema-payload.ts'

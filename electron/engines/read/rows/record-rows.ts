@@ -1,7 +1,7 @@
 /** Creates the row that the message grid shows for a record. */
 import type { BatchHeader, RecordView } from '#broker'
 import { int64ToJson } from '#broker/base/int64'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { DecodedPayload, PayloadPart } from '../../decode/schema-payload.ts'
 import { addDefaults, toPayloadPreview, widenPreview } from './payload.ts'

@@ -3,7 +3,7 @@
  * from other text, which would need a parse.
  */
 import { int64ToJson } from '#broker/base/int64'
-import type { PayloadPreview, ScanInput } from '#contract/services/messages'
+import type { PayloadPreview, ScanInput } from '#contract/kafka/messages'
 import { isUtf8 } from '../../decode/payload-format.ts'
 import { compileTimeRange } from '../time-range.ts'
 import { toFullPayload } from './export-row.ts'

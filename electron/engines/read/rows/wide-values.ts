@@ -4,7 +4,7 @@ import {
   type RecordPreview,
   type ScanEvent,
   type ScanInput,
-} from '#contract/services/messages'
+} from '#contract/kafka/messages'
 
 /** After this many characters of wide values, a scan sends short previews. A live tail drops its oldest rows instead. */
 const MAX_WIDE_CHARACTERS = 100_000_000

@@ -6,7 +6,7 @@
 import { KafkaError, type PartitionReader } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { ScanInput } from '#contract/services/messages'
+import type { ScanInput } from '#contract/kafka/messages'
 import { STATS_TIMEOUT_MS } from '../../cluster/offsets/read-offsets.ts'
 import type { OffsetSource } from '../../cluster/view/outage.ts'
 

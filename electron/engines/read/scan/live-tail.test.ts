@@ -5,7 +5,7 @@ import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
-import type { ScanInput } from '#contract/services/messages'
+import type { ScanInput } from '#contract/kafka/messages'
 import { createFakeClient, DEFAULT_SCAN_INPUT, type FakePartition } from '../../../testing/scan-fixture.ts'
 import { scan } from './scan.ts'
 

@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import type { ReadEvent, ScanInput } from '#contract/services/messages'
+import type { ReadEvent, ScanInput } from '#contract/kafka/messages'
 import type { TopicEvent } from '../topic-events.ts'
 
 interface ReadOptions {

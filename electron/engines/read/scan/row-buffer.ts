@@ -1,4 +1,4 @@
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { MIN_LATE_MS } from '#logic/records/scan-order'
 
 /** Memory estimates: the fixed overhead of a row, and the size of one character. */

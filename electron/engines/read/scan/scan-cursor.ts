@@ -8,7 +8,7 @@
 import type { PartitionReader, UnreadableBatch } from '#broker'
 import { assert } from '#broker/base/assert'
 import { type Int64, int64FromJson } from '#broker/base/int64'
-import type { PartitionProgress, RecordPreview, ScanRange, SkippedBatches } from '#contract/services/messages'
+import type { PartitionProgress, RecordPreview, ScanRange, SkippedBatches } from '#contract/kafka/messages'
 import { OffsetSet } from '#logic/records/offset-set'
 import { ArrivalTimes } from '#logic/records/scan-order'
 import type { PlannedRange } from '../scan-ranges.ts'

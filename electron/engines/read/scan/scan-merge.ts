@@ -2,7 +2,7 @@
 
 import { type Int64, int64FromJson } from '#broker/base/int64'
 import { createMinHeap } from '#broker/base/min-heap'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { Direction, PartitionCursor } from './scan-cursor.ts'
 
 export interface MergeOptions {

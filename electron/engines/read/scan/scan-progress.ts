@@ -1,6 +1,6 @@
 /** Measures how far a scan has come, in each topic and in all. */
 import { type Caveat, incomplete, mergeCaveats, withSubject } from '#contract/caveat'
-import type { ScanRange } from '#contract/services/messages'
+import type { ScanRange } from '#contract/kafka/messages'
 import { spanAll } from '#logic/records/offset-set'
 import { describeAwaited } from '../omissions.ts'
 import { listScanCaveats, type ScanProgress } from './scan-caveats.ts'

@@ -1,7 +1,7 @@
 /** The runs of all topics of a scan. They have one reader, so a request to a broker carries the partitions of every topic. */
 import { RecordReader } from '#broker'
 import { MIB } from '#broker/base/units'
-import type { TopicsScan } from '#contract/services/messages'
+import type { TopicsScan } from '#contract/kafka/messages'
 import type { ScanPlan, TopicPlan } from '../scan-ranges.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 import { releaseNewest } from './newest-partitions.ts'

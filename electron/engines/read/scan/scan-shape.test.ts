@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ScanInput } from '#contract/services/messages'
+import type { ScanInput } from '#contract/kafka/messages'
 import { DEFAULT_SCAN_INPUT } from '../../../testing/scan-fixture.ts'
 import { dropsRecords } from './scan-shape.ts'
 

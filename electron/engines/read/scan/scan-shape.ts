@@ -1,5 +1,5 @@
 /** Tells the kinds of scans apart, and sizes the buffers of their partitions. */
-import type { ScanInput } from '#contract/services/messages'
+import type { ScanInput } from '#contract/kafka/messages'
 import { FIRST_BUDGET_WINDOW_OFFSETS } from './scan-budget.ts'
 import type { CursorOptions } from './scan-cursor.ts'
 

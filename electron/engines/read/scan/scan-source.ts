@@ -2,7 +2,7 @@
 import type { KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
-import type { ScanInput, TopicsScan } from '#contract/services/messages'
+import type { ScanInput, TopicsScan } from '#contract/kafka/messages'
 import { toTopicsScan } from '#logic/records/scan-topics'
 import { GatheredLookups } from '../../cluster/fetching/gathered-lookups.ts'
 import { LongReadSource } from '../../cluster/fetching/long-read-source.ts'

@@ -10,7 +10,7 @@ import { SeededRandom } from '#broker/base/random'
 import { writeCrc } from '#broker/protocol/record-batch'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import { listSeeds } from '#broker/testing/case-counts'
-import type { ScanEvent, ScanInput, ScanRange } from '#contract/services/messages'
+import type { ScanEvent, ScanInput, ScanRange } from '#contract/kafka/messages'
 import { createSearchFilter } from '#contract/types/record-filter'
 import {
   createFakeClient,

@@ -8,7 +8,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { Caveat } from '#contract/caveat'
-import type { ScanEvent, ScanInput, TopicsScan } from '#contract/services/messages'
+import type { ScanEvent, ScanInput, TopicsScan } from '#contract/kafka/messages'
 import { toTopicsScan } from '#logic/records/scan-topics'
 import { EarlyRows } from '../likely/early-rows.ts'
 import { LIKELY_SIZES, LikelyPlaces, MAX_ID_MATCHES } from '../likely/likely-places.ts'

@@ -2,7 +2,7 @@
  * Tracks the undecodable batches of one partition. A batch is reported when the scan has returned all rows that precede
  * the batch in scan order. If the scan stops before that point, the resumed scan reports the batch.
  */
-import type { SkippedBatches } from '#contract/services/messages'
+import type { SkippedBatches } from '#contract/kafka/messages'
 
 export interface SkippedBatch {
   /** `offset` is the first unreadable offset, and `lastOffset` is the last offset of the batch. */

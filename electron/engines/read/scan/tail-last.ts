@@ -3,7 +3,7 @@
  * tail, which is often far larger than the range, so a caller that wants its first rows soon gets the late ones afterwards.
  */
 import { incomplete, mergeCaveats } from '#contract/caveat'
-import type { ScanEvent, ScanInput, ScanRange, TopicsScan } from '#contract/services/messages'
+import type { ScanEvent, ScanInput, ScanRange, TopicsScan } from '#contract/kafka/messages'
 import { SEARCH_BUDGET } from '#contract/types/search-plan'
 import { countTailOffsets, describeUnreadTail } from '#logic/records/range'
 import { continueScan, toTopicsScan } from '#logic/records/scan-topics'

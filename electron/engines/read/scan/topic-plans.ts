@@ -3,7 +3,7 @@
 import { assert } from '#broker/base/assert'
 import { SilentBrokerError } from '#broker/client/failures'
 import { AppError } from '#contract/errors'
-import type { TopicsScan } from '#contract/services/messages'
+import type { TopicsScan } from '#contract/kafka/messages'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
 import { namesTopics } from '#logic/records/scan-topics'
 import { isRefusal } from '../../cluster/rights/refusals.ts'

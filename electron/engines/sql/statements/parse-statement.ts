@@ -2,7 +2,7 @@
 
 import { ENCODINGS, type Encoding } from '#broker/data/text/text-encoding'
 import { AppError } from '#contract/errors'
-import type { SqlStatement } from '#contract/services/sql'
+import type { SqlStatement } from '#contract/kafka/sql'
 import {
   findSqlParameters,
   quoteStringLiteral,

@@ -3,7 +3,7 @@ import { type BatchHeader, type OffsetRange, systemRuntime } from '#broker'
 import { countOf } from '#broker/base/count-of'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { refusal } from '#contract/errors'
-import { NEWEST_RECORD_COUNT, type SqlProgress } from '#contract/services/sql'
+import { NEWEST_RECORD_COUNT, type SqlProgress } from '#contract/kafka/sql'
 import { countOffsets } from '../../read/scan-ranges.ts'
 import type { SnapshotMark } from './snapshot-store.ts'
 

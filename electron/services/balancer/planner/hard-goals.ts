@@ -1,5 +1,5 @@
 /** The changes that a request demands, and the repair of racks and full disks. */
-import type { Assignment, BalanceRequest } from '#contract/services/balancer'
+import type { Assignment, BalanceRequest } from '#contract/kafka/balancer'
 import { BEING_REASSIGNED, type Broker, nameOf, type Partition, type Placement } from './placement.ts'
 
 /** Records why a partition cannot get what the request demands. `reason` completes "The partition …". */

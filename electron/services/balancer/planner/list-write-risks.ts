@@ -1,6 +1,6 @@
 /** Warns about the topics that a plan leaves with no more replicas than their `min.insync.replicas`. */
 import { countOf } from '#broker/base/count-of'
-import type { Move } from '#contract/services/balancer'
+import type { Move } from '#contract/kafka/balancer'
 
 const MAX_TOPIC_NOTES = 10
 

@@ -1,5 +1,5 @@
 /** The replicas of a cluster while a plan takes shape. Every change goes through this class, which keeps the sums. */
-import type { BalanceRequest } from '#contract/services/balancer'
+import type { BalanceRequest } from '#contract/kafka/balancer'
 
 export interface BrokerFacts {
   readonly id: number

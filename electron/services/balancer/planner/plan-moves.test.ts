@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { z } from 'zod'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
-import { type BalancePlan, BalanceRequest } from '#contract/services/balancer'
+import { type BalancePlan, BalanceRequest } from '#contract/kafka/balancer'
 import {
   addedBy,
   bytesToCopy,

@@ -14,7 +14,7 @@ import {
   type BrokerLoad,
   MAX_MOVES,
   type Move,
-} from '#contract/services/balancer'
+} from '#contract/kafka/balancer'
 import { addedBy } from '#logic/changes/reassignment'
 import { assignReplicas, placeReplicas, repair } from './hard-goals.ts'
 import { type ClusterFacts, type Partition, Placement } from './placement.ts'

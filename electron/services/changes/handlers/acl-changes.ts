@@ -7,8 +7,8 @@ import {
   aclKey,
   resourceText,
   toKafkaCliName,
-} from '#contract/services/acls'
-import type { ClusterChange } from '#contract/services/changes'
+} from '#contract/kafka/acls'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { type AclChanges, createLockoutCheck } from '#logic/access/acl-lockout'
 import { listAclMistakes } from '#logic/access/acl-mistakes'
 import { compareValue, sentOnce } from '../../../engines/change/carry-out.ts'

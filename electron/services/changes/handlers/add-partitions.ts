@@ -1,7 +1,7 @@
 /** Adds partitions to a topic. */
 
 import type { KafkaError } from '#broker'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { compareValue, sentOnce } from '../../../engines/change/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../../../engines/change/change-handler.ts'
 import { readSameTopic } from '../../../engines/change/identity.ts'

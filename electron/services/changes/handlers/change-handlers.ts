@@ -1,6 +1,6 @@
 /** The handler of each type of change. */
 
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { ChangeHandler } from '../../../engines/change/change-handler.ts'
 import { createAcl, deleteAcl } from './acl-changes.ts'
 import { addPartitions } from './add-partitions.ts'

@@ -2,7 +2,7 @@
 
 import { assert } from '#broker/base/assert'
 import { START_ONLY_CONFIG, START_ONLY_NOTE } from '#broker/server/config/without-effect'
-import { type ClusterChange, getChangedObjectName } from '#contract/services/changes'
+import { type ClusterChange, getChangedObjectName } from '#contract/kafka/changes'
 import { compareValue, sentOnce } from '../../../engines/change/carry-out.ts'
 import {
   type ChangeContext,

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { ChangeHandler } from '../../../engines/change/change-handler.ts'
 import { createTopicCommand, createTopics, validateTopics } from '../../../engines/change/create-topic.ts'
 import { readSameTopic } from '../../../engines/change/identity.ts'

@@ -1,7 +1,7 @@
 /** Deletes the records of a topic or of one partition, all or up to an offset. */
 import type { TopicMetadata } from '#broker'
 import { assert } from '#broker/base/assert'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { findRecordDeletionProblem } from '#logic/changes/record-deletion'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import { sentOnce } from '../../../engines/change/carry-out.ts'

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { subjectPath } from '#broker/client/registry/registry-client'
 import { NO_SETTINGS, readSubjectSettings } from '#broker/client/registry/subject-settings'
-import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/services/changes'
+import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/kafka/changes'
 import { combineReadings } from '../../../engines/change/carry-out.ts'
 import type {
   ChangeContext,

@@ -2,7 +2,7 @@
 
 import type { KafkaClient, TopicMetadata } from '#broker'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { sentOnce } from '../../../engines/change/carry-out.ts'
 import type { ChangeContext, ChangeHandler } from '../../../engines/change/change-handler.ts'
 import { readSameTopic, toTopicKey } from '../../../engines/change/identity.ts'

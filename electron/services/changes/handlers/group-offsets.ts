@@ -2,7 +2,7 @@
 
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { ChangeContext, ChangeHandler } from '../../../engines/change/change-handler.ts'
 import { findReplacement, readIdentities } from '../../../engines/change/identity.ts'
 import { readOffsetsBack } from '../../../engines/change/write-offsets.ts'

@@ -2,8 +2,8 @@
 
 import { KafkaError } from '#broker'
 import { asSentence } from '#broker/data/text/sentence'
-import type { ClusterChange } from '#contract/services/changes'
-import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/services/quotas'
+import type { ClusterChange } from '#contract/kafka/changes'
+import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/kafka/quotas'
 import { compareValue, sentOnce } from '../../../engines/change/carry-out.ts'
 import {
   type ChangeContext,

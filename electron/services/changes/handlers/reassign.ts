@@ -1,7 +1,7 @@
 /** Starts a run of the balancer. It has no undo, because the run has its own roll back. */
 
 import { MIB } from '#broker/base/units'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { bytesToCopy } from '#logic/changes/reassignment'
 import type { ChangeHandler } from '../../../engines/change/change-handler.ts'
 import { APPLIED, notApplied, notSent } from '../../../engines/change/outcome.ts'

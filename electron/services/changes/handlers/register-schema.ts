@@ -8,8 +8,8 @@ import { addVersion, findVersion, lookUp } from '#broker/client/registry/subject
 import { toSchemaBody } from '#broker/client/registry/whole-schema'
 import { nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
-import type { FieldChange } from '#contract/services/schemas'
+import type { ClusterChange } from '#contract/kafka/changes'
+import type { FieldChange } from '#contract/kafka/schemas'
 import type {
   ChangeContext,
   ChangeDescription,

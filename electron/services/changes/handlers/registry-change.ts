@@ -11,7 +11,7 @@ import { describeLoss } from '#broker/client/registry/subject-versions'
 import { splitUrls } from '#broker/model/split-urls'
 import { nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import type { Identity } from '#contract/values'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import {

@@ -17,7 +17,7 @@ import {
 import { toSchemaBody, withoutInheriting } from '#broker/client/registry/whole-schema'
 import { findServiceError, nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { combineReadings, type Reading } from '../../../engines/change/carry-out.ts'
 import type {
   ChangeContext,

@@ -2,9 +2,9 @@
 
 import { waitUntil } from '#broker/base/wait-until'
 import { AppError } from '#contract/errors'
-import { type Acl, aclCommand, aclKey } from '#contract/services/acls'
-import type { ClusterChange } from '#contract/services/changes'
-import { findRoleProblem, formatRole, planRole, ROLES_DENIED } from '#contract/services/roles'
+import { type Acl, aclCommand, aclKey } from '#contract/kafka/acls'
+import type { ClusterChange } from '#contract/kafka/changes'
+import { findRoleProblem, formatRole, planRole, ROLES_DENIED } from '#contract/kafka/roles'
 import { createLockoutCheck } from '#logic/access/acl-lockout'
 import { sentOnce } from '../../../engines/change/carry-out.ts'
 import {

@@ -4,7 +4,7 @@ import { type HostedService, type RunningCluster, startRegistry, systemRuntime }
 import { silentLogger } from '#broker/base/logger'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import type { ChangeResult, ClusterChange } from '#contract/services/changes'
+import type { ChangeResult, ClusterChange } from '#contract/kafka/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../../store/staged-changes-store.ts'
 import {

@@ -10,7 +10,7 @@ import {
   writeSubjectSettings,
 } from '#broker/client/registry/subject-settings'
 import { formatNames } from '#broker/data/text/format-names'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { compareValue } from '../../../engines/change/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../../../engines/change/change-handler.ts'
 import type { RegistryReader } from '../../../engines/decode/registry-reader.ts'

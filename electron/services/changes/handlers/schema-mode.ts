@@ -2,8 +2,8 @@
 
 import { z } from 'zod'
 import { nullIfNotFound } from '#broker/system/http/service-error'
-import type { ClusterChange } from '#contract/services/changes'
-import { RegistryMode } from '#contract/services/schemas'
+import type { ClusterChange } from '#contract/kafka/changes'
+import { RegistryMode } from '#contract/kafka/schemas'
 import { compareValue } from '../../../engines/change/carry-out.ts'
 import {
   type ChangeContext,

@@ -1,7 +1,7 @@
 /** Binds a change to the schema registry or the Connect cluster that gets it, because a connection can be edited. */
 import { splitUrls } from '#broker/model/split-urls'
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { type Identity, isLocalId } from '#contract/values'
 import type { ChangeContext } from '../../../engines/change/change-handler.ts'
 import { CONNECT_KEY, REGISTRY_KEY } from '../../../engines/change/identity.ts'

@@ -1,8 +1,8 @@
 /** Creates, replaces or drops an object of streaming SQL. No topic is deleted. */
 
 import { AppError } from '#contract/errors'
-import type { ClusterChange } from '#contract/services/changes'
-import { KsqlEvent, ksql } from '#contract/services/ksql'
+import type { ClusterChange } from '#contract/kafka/changes'
+import { KsqlEvent, ksql } from '#contract/kafka/ksql'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import {
   type ChangeContext,

@@ -4,7 +4,7 @@
  */
 
 import { assert } from '#broker/base/assert'
-import type { ClusterChange } from '#contract/services/changes'
+import type { ClusterChange } from '#contract/kafka/changes'
 import { sentOnce } from '../../../engines/change/carry-out.ts'
 import {
   type ChangeContext,

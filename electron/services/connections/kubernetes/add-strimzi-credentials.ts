@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
+import type { ConnectionInput } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import type { ConnectionInput } from '#contract/services/connections'
 import type { KubernetesSettings } from '#contract/types/kubernetes'
 import { type KubectlScope, readWithKubectl } from './kubectl.ts'
 import { findUserNamespace, Kafka, KafkaUser, Secret } from './resources.ts'

@@ -1,7 +1,7 @@
 /** Chooses the groups of a list whose past is worth a read. */
 import { DAY_MS } from '#broker/base/units'
 import { numberOf } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 import type { VerdictCause } from '#contract/types/verdict'
 import type { GroupSample, OffsetsSnapshot } from '../read-snapshot.ts'
 import { REPLAY_MS } from './past-group.ts'

@@ -6,7 +6,7 @@
 import { partitionKey } from '#broker/base/partition-key'
 import { DAY_MS } from '#broker/base/units'
 import { numberOf, reaches } from '#contract/figure'
-import type { GroupStats } from '#contract/services/history'
+import type { GroupStats } from '#contract/kafka/history'
 import { type GroupVerdict, type PartitionVerdict, VerdictKind } from '#contract/types/verdict'
 import { BEHIND_SECONDS } from '#logic/health/lag'
 import type { PartitionDelay } from '../delays.ts'

@@ -1,6 +1,6 @@
 /** Gives Flink's changes the keys that a live table needs. Flink has no keys: it takes a row back by repeating its values. */
 import { createHash } from 'node:crypto'
-import type { KsqlEvent } from '#contract/services/ksql'
+import type { KsqlEvent } from '#contract/kafka/ksql'
 import type { FlinkRow } from './flink-session.ts'
 
 /** Far more than the UI shows. An update of an older row arrives as a new row. */

@@ -4,7 +4,7 @@ import { systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
 import { AppError } from '#contract/errors'
-import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 import type { EngineClient } from '../../../engines/cluster/streaming/engine-client.ts'
 import { toCell } from './json-cell.ts'
 

@@ -8,7 +8,7 @@ import {
   type Variables,
   withVariable,
 } from '#broker/ecosystem/ksql/index'
-import type { EngineJob, KsqlEvent, KsqlSource, KsqlStep } from '#contract/services/ksql'
+import type { EngineJob, KsqlEvent, KsqlSource, KsqlStep } from '#contract/kafka/ksql'
 import type { ConnectionId } from '#contract/values'
 import type { EngineClient } from '../../../engines/cluster/streaming/engine-client.ts'
 import { findCause } from '../../../engines/cluster/streaming/find-cause.ts'

@@ -1,7 +1,7 @@
 /** Reads the answers of ksqlDB's route `/ksql`. */
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
-import type { KsqlEvent, KsqlSource } from '#contract/services/ksql'
+import type { KsqlEvent, KsqlSource } from '#contract/kafka/ksql'
 
 /** Every answer has these fields, or they are no use in a table. */
 const COMMON_FIELDS = ['@type', 'statementText', 'warnings', 'overwrittenProperties', 'defaultProperties']

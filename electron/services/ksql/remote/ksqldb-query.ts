@@ -13,8 +13,8 @@ import {
   type Variables,
 } from '#broker/ecosystem/ksql/index'
 import { AppError } from '#contract/errors'
-import type { KsqlEvent } from '#contract/services/ksql'
-import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import type { KsqlEvent } from '#contract/kafka/ksql'
+import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 import type { EngineClient } from '../../../engines/cluster/streaming/engine-client.ts'
 import { toCell } from './json-cell.ts'
 import { SourceDescription } from './ksqldb-entities.ts'

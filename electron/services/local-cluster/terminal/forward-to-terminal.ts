@@ -1,7 +1,7 @@
 /** Sends the calls that act on the nodes of a cluster to `loupe cluster`, while that command runs the cluster. */
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
-import { LocalClusterStatus } from '#contract/services/local-cluster'
+import { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import type { ConnectionId } from '#contract/values'
 import type { LocalClusters } from '../local-clusters.ts'
 

@@ -1,7 +1,7 @@
 /** What `loupe cluster` serves to the app and to commands while it runs the cluster of a project. */
 import { z } from 'zod'
 import { type Client, mutation, stream } from '#contract/define'
-import { localCluster } from '#contract/services/local-cluster'
+import { localCluster } from '#contract/kafka/local-cluster'
 
 export const terminalContract = {
   localCluster,

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ClientHandle } from '#contract/client'
 import { AppError } from '#contract/errors'
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import type { ConnectionId } from '#contract/values'
 import type { TerminalClient, terminalContract } from './terminal-contract.ts'
 import type { TerminalAddress, TerminalFiles } from './terminal-files.ts'

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { assertNever } from '#broker/base/assert'
 import { MINUTE_MS } from '#broker/base/units'
-import type { WebhookKind } from '#contract/services/metrics'
+import type { WebhookKind } from '#contract/kafka/metrics'
 import type { AlertChange } from '../alert-checker.ts'
 import { describeAlerts } from '../describe-alerts.ts'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
-import { schemas } from '#contract/services/schemas'
+import { schemas } from '#contract/kafka/schemas'
 import { foldFieldChanges } from '#logic/changes/fold-field-changes'
 import { compareVersions } from './compare-fields.ts'
 

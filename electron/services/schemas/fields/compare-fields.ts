@@ -1,5 +1,5 @@
 /** Lists the fields of schemas, and finds the differences between two versions. */
-import type { FieldChange } from '#contract/services/schemas'
+import type { FieldChange } from '#contract/kafka/schemas'
 import type { ResolvedSchema } from '../parse-schema.ts'
 import { listAvroFields } from './avro-fields.ts'
 import { type FieldLimit, type ListedField, listWholeLevels } from './field-list.ts'

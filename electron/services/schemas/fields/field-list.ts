@@ -1,7 +1,7 @@
 /** A format-independent description of schema fields, used to list and compare them. */
 import { countOf } from '#broker/base/count-of'
 import { incomplete, type WithCaveats } from '#contract/caveat'
-import type { SchemaField } from '#contract/services/schemas'
+import type { SchemaField } from '#contract/kafka/schemas'
 
 /** Maximum number of fields in a list of more than one level. Schemas with unions of records can have millions of paths. */
 const MAX_FIELDS = 50_000

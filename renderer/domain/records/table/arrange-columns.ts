@@ -1,6 +1,6 @@
 /** Changes the order and the visibility of the columns in a layout. */
 
-import { MAX_FIELD_COLUMNS, type RecordLayout } from '#contract/services/views'
+import { MAX_FIELD_COLUMNS, type RecordLayout } from '#contract/app/views'
 import { fieldColumnId } from '#logic/records/cells'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import type { FieldPath } from './field-catalog.ts'

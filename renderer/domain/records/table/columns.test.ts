@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { NO_HIGHLIGHT } from '../highlight.ts'
 import { hasRecordsFromOtherDays, recordColumns } from './columns.tsx'

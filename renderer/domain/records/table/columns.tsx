@@ -1,5 +1,5 @@
 import { openEnvelope } from '#broker/data/paths/wrappers'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { pathText } from '#logic/filter/condition'
 import { fieldColumnId, readFieldCell } from '#logic/records/cells'

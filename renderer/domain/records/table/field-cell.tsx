@@ -1,5 +1,5 @@
 import { OPERATIONS } from '#broker/data/paths/wrappers'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { Cell } from '#logic/records/cells'
 import { listFields } from '#logic/records/cells'
 import { formatAsHex } from '#logic/records/hex-text'

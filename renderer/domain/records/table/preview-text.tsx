@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react'
 import { findEnvelope } from '#broker/data/paths/wrappers'
-import type { PayloadPreview } from '#contract/services/messages'
+import type { PayloadPreview } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { readInteger } from '#logic/records/hex-text'
 import type { Match } from '#logic/records/text-matches'

@@ -1,7 +1,7 @@
 /** The table of records outside the message browser. It has the browser's columns, and those that its page adds. */
 import { useCallback, useMemo, useState } from 'react'
-import type { RecordPreview } from '#contract/services/messages'
-import { DEFAULT_RECORD_LAYOUT, type RecordLayout } from '#contract/services/views'
+import { DEFAULT_RECORD_LAYOUT, type RecordLayout } from '#contract/app/views'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { createRecordSorter } from '#logic/records/sort-records'
 import { type Column, isColumnVisible, type Sort } from '../../../ui/data-table/columns.ts'
 import { DataTable, type DataTableProps } from '../../../ui/data-table/data-table.tsx'

@@ -1,6 +1,6 @@
 /** The columns of the records table: the position, the time, the key, and one for each field. */
 
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import { pathText } from '#logic/filter/condition'
 import { columnName, compileCellReader, listFields, readFieldCell } from '#logic/records/cells'

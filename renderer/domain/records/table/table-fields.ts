@@ -1,6 +1,6 @@
 /** Joins the fields of the loaded records, their schemas and the user's layout into the field columns. */
 
-import type { SavedView } from '#contract/services/views'
+import type { SavedView } from '#contract/app/views'
 import type { DeclaredField } from '#contract/types/declared-field'
 import { fieldColumnId } from '#logic/records/cells'
 import {

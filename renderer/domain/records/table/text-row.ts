@@ -1,5 +1,5 @@
 /** Makes rows of the table from records that a service gives as text, such as the rows of SQL or of a preview. */
-import type { PayloadPreview, RecordPreview } from '#contract/services/messages'
+import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import { hasFields } from '../view/list-changes.ts'
 
 type TextRow = Pick<RecordPreview, 'partition' | 'offset' | 'timestampMs' | 'key' | 'value'> &

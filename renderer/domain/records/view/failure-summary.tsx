@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { RecordDetail } from '#contract/services/messages'
+import type { RecordDetail } from '#contract/kafka/messages'
 import {
   isStackTraceHeader,
   type RootCause,

@@ -1,7 +1,7 @@
 /** Draws a large text or a hex dump as a virtual list. */
 
 import { useEffect, useMemo, useState } from 'react'
-import type { Payload } from '#contract/services/messages'
+import type { Payload } from '#contract/kafka/messages'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import { BYTES_PER_ROW, decodeBase64Range, type HexRow, hexRow, hexRowStarts } from './hex.ts'
 import { findLineStarts } from './line-starts.ts'

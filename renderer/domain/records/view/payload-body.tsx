@@ -2,7 +2,7 @@
 import { Download } from 'lucide-react'
 import { useState } from 'react'
 import { formatBytes } from '#broker/data/text/format-bytes'
-import type { Payload } from '#contract/services/messages'
+import type { Payload } from '#contract/kafka/messages'
 import { saveFile } from '../../../lib/save-file.ts'
 import { IconButton, LinkButton } from '../../../ui/button.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'

@@ -8,7 +8,7 @@ import {
   type Payload,
   type RecordDetail,
   type RecordMatch,
-} from '#contract/services/messages'
+} from '#contract/kafka/messages'
 import { readHeaderNumber } from '#logic/records/header-number'
 import { readInteger } from '#logic/records/hex-text'
 import { findMatches, type Match, toSearchSource } from '#logic/records/text-matches'

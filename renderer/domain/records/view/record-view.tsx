@@ -2,7 +2,7 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { formatInteger } from '#broker/data/text/format-number'
-import type { RecordDetail, RecordPreview } from '#contract/services/messages'
+import type { RecordDetail, RecordPreview } from '#contract/kafka/messages'
 import { looksLikeXml } from '#logic/records/xml-text'
 import { isLetterKey } from '../../../lib/keys.ts'
 import { IconButton, LinkButton } from '../../../ui/button.tsx'

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import type { RecordPreview } from '#contract/services/messages'
+import type { RecordPreview } from '#contract/kafka/messages'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { Inspector } from '../../../ui/layout/slots.tsx'

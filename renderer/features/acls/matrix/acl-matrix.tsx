@@ -11,8 +11,8 @@ import {
   listPrincipals,
   MAX_MATRIX_CELLS,
   resourceNoun,
-} from '#contract/services/acls'
-import { isPlumbing } from '#contract/services/topics'
+} from '#contract/kafka/acls'
+import { isPlumbing } from '#contract/kafka/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acls/acl-queries.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

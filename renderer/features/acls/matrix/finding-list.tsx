@@ -1,6 +1,6 @@
 import { plural } from '#broker/data/text/format-number'
-import type { Acl } from '#contract/services/acls'
-import { MAX_CHANGES } from '#contract/services/changes'
+import type { Acl } from '#contract/kafka/acls'
+import { MAX_CHANGES } from '#contract/kafka/changes'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'

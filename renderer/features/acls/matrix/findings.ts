@@ -8,7 +8,7 @@ import {
   type ListedAcls,
   resourceText,
   toKafkaCliName,
-} from '#contract/services/acls'
+} from '#contract/kafka/acls'
 
 export interface Finding {
   readonly kind: 'Too wide' | 'Contradicting' | 'Unused'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Acl } from '#contract/services/acls'
+import type { Acl } from '#contract/kafka/acls'
 import { orderAxes } from './matrix-axes.ts'
 
 const acl = (principal: string, resourceName: string, pattern: Acl['pattern']): Acl => ({

@@ -1,7 +1,7 @@
 /** Chooses the rows and columns of the matrix, which has room for only a part of a large cluster. */
 
 import { matchesFilter } from '#broker/data/text/list-filter'
-import { ACL_WILDCARD, type Acl } from '#contract/services/acls'
+import { ACL_WILDCARD, type Acl } from '#contract/kafka/acls'
 
 export interface Axes {
   readonly names: readonly string[]

@@ -7,7 +7,7 @@ import {
   OPERATIONS_BY_RESOURCE_TYPE,
   type OperationDecision,
   toKafkaCliName,
-} from '#contract/services/acls'
+} from '#contract/kafka/acls'
 import { grantReason } from '../../../domain/acls/resource-access.tsx'
 import { Name } from '../../../ui/name/name.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'

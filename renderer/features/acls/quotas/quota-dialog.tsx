@@ -5,7 +5,7 @@ import {
   formatQuotaEntity,
   type QuotaEntity,
   QuotaName,
-} from '#contract/services/quotas'
+} from '#contract/kafka/quotas'
 import { parseQuota } from '#logic/access/parse-quota'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { Segmented } from '../../../ui/fields/segmented.tsx'

@@ -6,7 +6,7 @@ import {
   formatQuotaEntity,
   type QuotaEntity,
   QuotaName,
-} from '#contract/services/quotas'
+} from '#contract/kafka/quotas'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acls/acl-queries.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { QuotaEntity } from '#contract/services/quotas'
+import type { QuotaEntity } from '#contract/kafka/quotas'
 import { parseQuota } from '#logic/access/parse-quota'
 import { createQuotaResolver, formatQuotaForInput } from './quota-values.ts'
 

@@ -3,7 +3,7 @@
 import { formatBytes } from '#broker/data/text/format-bytes'
 import { formatInteger } from '#broker/data/text/format-number'
 import { formatTypedNumber, readSize } from '#broker/data/text/read-amount'
-import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/services/quotas'
+import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/kafka/quotas'
 
 export const QUOTA_TEXTS: Readonly<Record<QuotaName, { readonly label: string; readonly help: string }>> = {
   producer_byte_rate: { label: 'Produce', help: 'Bytes per second, such as 5 MiB' },

@@ -1,8 +1,8 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import { OPERATIONS_BY_RESOURCE_TYPE, toKafkaCliName, toPrincipal } from '#contract/services/acls'
-import { ClusterChange } from '#contract/services/changes'
+import { OPERATIONS_BY_RESOURCE_TYPE, toKafkaCliName, toPrincipal } from '#contract/kafka/acls'
+import { ClusterChange } from '#contract/kafka/changes'
 import {
   findRoleProblem,
   formatRole,
@@ -12,7 +12,7 @@ import {
   type RoleBinding,
   type RoleDefinition,
   RoleResourceType,
-} from '#contract/services/roles'
+} from '#contract/kafka/roles'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { SuggestField } from '../../../ui/fields/suggest-field.tsx'

@@ -1,14 +1,14 @@
 import type { UseQueryResult } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { Acl } from '#contract/services/acls'
+import type { Acl } from '#contract/kafka/acls'
 import {
   countRoleDrift,
   expandRole,
   formatBindings,
   formatPermissions,
   type Role,
-} from '#contract/services/roles'
+} from '#contract/kafka/roles'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { CsvForm } from '#broker/data/text/csv-text'
-import { type Acl, aclText } from '#contract/services/acls'
+import { type Acl, aclText } from '#contract/kafka/acls'
 import { formatAcls, parseAcls } from './acl-file.ts'
 
 const HEADER = 'principal,resourceType,pattern,resourceName,operation,permission,host'

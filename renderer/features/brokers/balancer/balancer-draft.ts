@@ -1,6 +1,6 @@
 /** What the user has chosen on the balancer's page. It survives a restart. */
 import { z } from 'zod'
-import { Assignment, BalanceRequest, Pace } from '#contract/services/balancer'
+import { Assignment, BalanceRequest, Pace } from '#contract/kafka/balancer'
 import { DEFAULT_PACE } from '#logic/changes/reassignment'
 import { usePageState } from '../../../navigation/page-state.ts'
 

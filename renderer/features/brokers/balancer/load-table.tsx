@@ -1,6 +1,6 @@
 import { formatBytes } from '#broker/data/text/format-bytes'
 import { formatInteger } from '#broker/data/text/format-number'
-import type { BrokerLoad } from '#contract/services/balancer'
+import type { BrokerLoad } from '#contract/kafka/balancer'
 import { formatBrokerSize } from '#logic/changes/reassignment'
 import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'

@@ -1,4 +1,4 @@
-import type { Move } from '#contract/services/balancer'
+import type { Move } from '#contract/kafka/balancer'
 import { addedBy } from '#logic/changes/reassignment'
 import { brokerColor } from '../../../domain/cluster/broker-chip.tsx'
 import { TopicLink } from '../../../domain/topics/topic-link.tsx'

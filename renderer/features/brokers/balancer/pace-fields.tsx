@@ -1,5 +1,5 @@
 import { MIB } from '#broker/base/units'
-import { MAX_WAVE_REPLICAS, type Pace } from '#contract/services/balancer'
+import { MAX_WAVE_REPLICAS, type Pace } from '#contract/kafka/balancer'
 import { NumberField } from '../../../ui/fields/number-field.tsx'
 
 const MAX_MIB_PER_SECOND = 1_000_000

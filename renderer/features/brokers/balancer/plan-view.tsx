@@ -4,7 +4,7 @@ import { formatBytes } from '#broker/data/text/format-bytes'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import { listMessages } from '#contract/caveat'
-import type { BalancePlan, BalanceRequest } from '#contract/services/balancer'
+import type { BalancePlan, BalanceRequest } from '#contract/kafka/balancer'
 import {
   addedBy,
   bytesToCopy,

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { page } from 'vitest/browser'
-import type { BalanceRun } from '#contract/services/balancer'
+import type { BalanceRun } from '#contract/kafka/balancer'
 import { renderWithClient } from '../../../testing/render-with-client.tsx'
 import { RunView } from './run-view.tsx'
 

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type ClusterDifference } from '#contract/services/config-files'
+import { type ClusterDifference } from '#contract/kafka/config-files'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
 import { Badge } from '../../../ui/badge.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'

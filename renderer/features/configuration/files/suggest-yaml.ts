@@ -1,5 +1,5 @@
 /** Completes a resource. It goes by indentation, because a text is rarely valid YAML while it is typed. */
-import type { Completions } from '#contract/services/config-files'
+import type { Completions } from '#contract/kafka/config-files'
 import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
 
 /** The dash of a list counts as indentation. */

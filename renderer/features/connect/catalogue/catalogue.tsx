@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { type ConnectorConfig } from '#contract/services/connect'
+import { type ConnectorConfig } from '#contract/kafka/connect'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { isBlockingFailure } from '../../../domain/requests/describe-error.tsx'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { type ConnectorConfig } from '#contract/services/connect'
+import { type ConnectorConfig } from '#contract/kafka/connect'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Button } from '../../../ui/button.tsx'

@@ -2,7 +2,7 @@
 
 import { stringify } from 'yaml'
 import { parseJsonNode } from '#broker/data/json/json-node'
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 import { formatShellCommand } from '#logic/shell/shell-command'
 
 export function formatConfig(config: ConnectorConfig): string {

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import { type Connector } from '#contract/services/connect'
+import { type Connector } from '#contract/kafka/connect'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useDeletionConfirmation, useGuardedAction } from '../../../domain/changes/guarded-action.tsx'

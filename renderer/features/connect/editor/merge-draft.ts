@@ -1,4 +1,4 @@
-import type { ConnectorConfig } from '#contract/services/connect'
+import type { ConnectorConfig } from '#contract/kafka/connect'
 import { listChangedSettings } from '#logic/connect/connector-secrets'
 
 /** Applies the edits that lead from `base` to `draft` to the current config, which another client can have changed. */

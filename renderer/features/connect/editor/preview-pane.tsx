@@ -1,6 +1,6 @@
 import { type UseQueryResult } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { ConnectorPreview } from '#contract/services/connect'
+import type { ConnectorPreview } from '#contract/kafka/connect'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { SampleStepper } from '../../../domain/records/view/record-change.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'

@@ -1,6 +1,6 @@
 import { Ellipsis, Pencil } from 'lucide-react'
 import { TRANSFORM_LABEL } from '#broker/model/fixed-phrases'
-import { type PreviewStep } from '#contract/services/connect'
+import { type PreviewStep } from '#contract/kafka/connect'
 import { readInteger } from '#logic/records/hex-text'
 import type { TextRecord } from '../../../domain/records/view/list-changes.ts'
 import { RecordChange } from '../../../domain/records/view/record-change.tsx'

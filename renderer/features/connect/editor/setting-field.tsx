@@ -1,6 +1,6 @@
 import { isSecretSetting } from '#broker/data/text/config-secrets'
 import { listMessages } from '#contract/caveat'
-import { type ConnectorSetting } from '#contract/services/connect'
+import { type ConnectorSetting } from '#contract/kafka/connect'
 import { CONNECTOR_MASK } from '#logic/connect/connector-secrets'
 import { LinkButton } from '../../../ui/button.tsx'
 import { SelectField } from '../../../ui/fields/select-field.tsx'

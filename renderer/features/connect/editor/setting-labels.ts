@@ -1,5 +1,5 @@
 /** Plain names for settings and their values. Workers usually label a setting with its key. */
-import { type ConnectorSetting } from '#contract/services/connect'
+import { type ConnectorSetting } from '#contract/kafka/connect'
 import { capitalize, shortClassName } from '../connector-state.tsx'
 
 /** Some plugins have a sentence as their label. */

@@ -3,7 +3,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { type ConfigFix, type ConnectorConfig } from '#contract/services/connect'
+import { type ConfigFix, type ConnectorConfig } from '#contract/kafka/connect'
 import { listChangedSettings, listSecrets } from '#logic/connect/connector-secrets'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'

@@ -2,7 +2,7 @@
 
 import { useRef, useState } from 'react'
 import { z } from 'zod'
-import { ConnectorConfig } from '#contract/services/connect'
+import { ConnectorConfig } from '#contract/kafka/connect'
 import { maskSecrets, withSettings } from '#logic/connect/connector-secrets'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { useConnectCluster } from '../connect-cluster.ts'

@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import { formatBytes } from '#broker/data/text/format-bytes'
-import { FILE_CHUNK_BYTES } from '#contract/services/sql'
+import { FILE_CHUNK_BYTES } from '#contract/kafka/sql'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../../bridge/contract-requests.ts'

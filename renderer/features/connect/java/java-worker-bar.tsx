@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { type JavaSettings, type JavaStatus } from '#contract/services/java-plugins'
+import { type JavaSettings, type JavaStatus } from '#contract/app/java-plugins'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'

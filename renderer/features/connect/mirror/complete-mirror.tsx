@@ -1,4 +1,4 @@
-import type { Mirror, MirrorAddress } from '#contract/services/mirror'
+import type { Mirror, MirrorAddress } from '#contract/kafka/mirror'
 import { describeMissingRoles } from '#logic/health/mirror-problems'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'

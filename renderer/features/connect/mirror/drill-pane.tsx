@@ -1,5 +1,5 @@
 import { Check, Download, X } from 'lucide-react'
-import type { Drill, Mirror } from '#contract/services/mirror'
+import type { Drill, Mirror } from '#contract/kafka/mirror'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Count, Duration, Timestamp } from '../../../domain/values/values.tsx'

@@ -1,6 +1,6 @@
 /** What a mirror's page says about the groups that its table does not list. */
 import { formatNames } from '#broker/data/text/format-names'
-import type { MirrorStatus } from '#contract/services/mirror'
+import type { MirrorStatus } from '#contract/kafka/mirror'
 
 const MAX_NAMED_GROUPS = 5
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { GroupPosition, Mirror, MirrorStatus } from '#contract/services/mirror'
+import type { GroupPosition, Mirror, MirrorStatus } from '#contract/kafka/mirror'
 import { MissingValue, OffsetText, Timestamp } from '../../../domain/values/values.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'

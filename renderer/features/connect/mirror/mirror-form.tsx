@@ -1,4 +1,4 @@
-import { MirrorSpec } from '#contract/services/mirror'
+import { MirrorSpec } from '#contract/kafka/mirror'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
 import { LinkButton } from '../../../ui/button.tsx'
 import { SelectField } from '../../../ui/fields/select-field.tsx'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { z } from 'zod'
-import { type Mirror, MirrorAddress } from '#contract/services/mirror'
+import { type Mirror, MirrorAddress } from '#contract/kafka/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'

@@ -2,7 +2,7 @@
 import { ArrowRight, ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { Mirror, MirrorSide } from '#contract/services/mirror'
+import type { Mirror, MirrorSide } from '#contract/kafka/mirror'
 import type { ConnectionId } from '#contract/values'
 import { describeMissingRoles } from '#logic/health/mirror-problems'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'

@@ -1,5 +1,5 @@
 import { plural } from '#broker/data/text/format-number'
-import type { Mirror } from '#contract/services/mirror'
+import type { Mirror } from '#contract/kafka/mirror'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'

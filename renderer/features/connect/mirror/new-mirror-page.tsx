@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import { type MirrorPlan, MirrorSpec } from '#contract/services/mirror'
+import { type MirrorPlan, MirrorSpec } from '#contract/kafka/mirror'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'

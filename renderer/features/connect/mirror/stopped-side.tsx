@@ -1,4 +1,4 @@
-import type { LocalClusterStatus } from '#contract/services/local-cluster'
+import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Button } from '../../../ui/button.tsx'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { exactFigure, type Figure, maxFigures, reaches, sumKnown, unknownFigure } from '#contract/figure'
-import type { Mirror, MirrorStatus, PartitionLag } from '#contract/services/mirror'
+import type { Mirror, MirrorStatus, PartitionLag } from '#contract/kafka/mirror'
 import { UNKNOWN_LAG_REASON } from '#logic/health/lag'
 import { FigureValue } from '../../../domain/values/figure-value.tsx'
 import { Count, OffsetText, Rate } from '../../../domain/values/values.tsx'

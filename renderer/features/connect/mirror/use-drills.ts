@@ -3,7 +3,7 @@
 import { useState } from 'react'
 import { z } from 'zod'
 import { incomplete } from '#contract/caveat'
-import { Drill, type MirrorAddress } from '#contract/services/mirror'
+import { Drill, type MirrorAddress } from '#contract/kafka/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { useRun } from './use-run.ts'

@@ -1,7 +1,7 @@
 /** The form of a new mirror. It survives a restart, without the passwords in its further settings. */
 import { useState } from 'react'
 import { z } from 'zod'
-import { MirrorSpec } from '#contract/services/mirror'
+import { MirrorSpec } from '#contract/kafka/mirror'
 import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { CONNECTOR_MASK, listSecrets } from '#logic/connect/connector-secrets'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'

@@ -1,5 +1,5 @@
-import { GuardMode } from '#contract/services/connections'
-import type { Mirror } from '#contract/services/mirror'
+import { GuardMode } from '#contract/app/connections'
+import type { Mirror } from '#contract/kafka/mirror'
 import type { ConnectionId } from '#contract/values'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'

@@ -1,5 +1,5 @@
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { Difference, Mirror, Verification } from '#contract/services/mirror'
+import type { Difference, Mirror, Verification } from '#contract/kafka/mirror'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Count } from '../../../domain/values/values.tsx'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { AppError } from '#contract/errors'
-import { type Connector } from '#contract/services/connect'
+import { type Connector } from '#contract/kafka/connect'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { errorMessage, isRefusalError } from '../../../domain/requests/describe-error.tsx'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { type Connector } from '#contract/services/connect'
+import { type Connector } from '#contract/kafka/connect'
 import { GroupLink, TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { useTopicStats } from '../../../domain/topics/use-topic-stats.ts'
 import { FigureValue } from '../../../domain/values/figure-value.tsx'

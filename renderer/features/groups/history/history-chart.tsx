@@ -1,6 +1,6 @@
 import { Table2 } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useMemo, useState } from 'react'
-import type { GroupHistoryPoint } from '#contract/services/history'
+import type { GroupHistoryPoint } from '#contract/kafka/history'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { HistoryGapNote, hasGap } from '../../../domain/groups/history-gap-note.tsx'
 import type { MemberSegment } from '../../../domain/groups/member-segments.ts'

@@ -1,6 +1,6 @@
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, type PointerEvent, useState } from 'react'
 import { formatInteger } from '#broker/data/text/format-number'
-import type { GroupHistoryPoint } from '#contract/services/history'
+import type { GroupHistoryPoint } from '#contract/kafka/history'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { formatTimeOfDay } from '../../../lib/format-time.ts'
 import { nearestIndex, type TimeRange } from '../../../ui/charts/time-series.ts'

@@ -1,6 +1,6 @@
 /** Converts the data points of a group's lag history to SVG paths. */
 
-import type { GroupHistoryPoint } from '#contract/services/history'
+import type { GroupHistoryPoint } from '#contract/kafka/history'
 import { findLineGaps, type TimeRange } from '../../../ui/charts/time-series.ts'
 
 /** The size of the SVG `viewBox`. The browser stretches it to the size of the element. */

@@ -1,7 +1,7 @@
 /** Chooses and orders the partitions whose records the tab shows. */
 import { partitionKey } from '#broker/base/partition-key'
 import type { AppReader } from '#contract'
-import type { GroupDetail, GroupPartition } from '#contract/services/groups'
+import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
 import type { PartitionVerdict, VerdictCause } from '#contract/types/verdict'
 import type { ConnectionId } from '#contract/values'
 import { contractQuery } from '../../../bridge/contract-requests.ts'

@@ -2,8 +2,8 @@
 
 import { HOUR_MS } from '#broker/base/units'
 import { plural } from '#broker/data/text/format-number'
-import type { MemberSpan } from '#contract/services/history'
-import { isMarked, type WaitingRecord } from '#contract/services/recovery'
+import type { MemberSpan } from '#contract/kafka/history'
+import { isMarked, type WaitingRecord } from '#contract/kafka/recovery'
 import type { GroupVerdict, VerdictKind } from '#contract/types/verdict'
 import { capitalize } from '#logic/health/forecast-text'
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { RecordPreview } from '#contract/services/messages'
-import { isMarked, type WaitingRecord } from '#contract/services/recovery'
+import type { RecordPreview } from '#contract/kafka/messages'
+import { isMarked, type WaitingRecord } from '#contract/kafka/recovery'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

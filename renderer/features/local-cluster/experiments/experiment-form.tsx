@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { Experiment, Fault, type Load } from '#contract/services/experiments'
+import { Experiment, Fault, type Load } from '#contract/kafka/experiments'
 import { Button } from '../../../ui/button.tsx'
 import { NumberField } from '../../../ui/fields/number-field.tsx'
 import { Segmented } from '../../../ui/fields/segmented.tsx'

@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react'
 import { useState } from 'react'
-import { Experiment, type ExperimentReport } from '#contract/services/experiments'
+import { Experiment, type ExperimentReport } from '#contract/kafka/experiments'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useContractStream } from '../../../bridge/contract-requests.ts'
 import { useLatest } from '../../../bridge/use-stream.ts'

@@ -1,4 +1,4 @@
-import type { Experiment, Load } from '#contract/services/experiments'
+import type { Experiment, Load } from '#contract/kafka/experiments'
 
 export const SAFE_LOAD: Load = { acks: 'all', isIdempotent: true, minInSyncReplicas: 2 }
 

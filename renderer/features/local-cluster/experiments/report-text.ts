@@ -1,5 +1,5 @@
 import { plural } from '#broker/data/text/format-number'
-import type { Fault, Load, RunResult } from '#contract/services/experiments'
+import type { Fault, Load, RunResult } from '#contract/kafka/experiments'
 
 export const FAULT_LABELS: Readonly<Record<Fault, string>> = {
   killLeader: 'Kill the leader (lose its rack)',

@@ -1,5 +1,5 @@
 import { formatInteger } from '#broker/data/text/format-number'
-import { type ExperimentReport, type RunResult, TIMELINE_STEP_MS } from '#contract/services/experiments'
+import { type ExperimentReport, type RunResult, TIMELINE_STEP_MS } from '#contract/kafka/experiments'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Figure, Figures } from '../../../ui/figure.tsx'
 import { describeLoad, formatOutages, formatSeconds, judge, settingName } from './report-text.ts'

@@ -1,4 +1,4 @@
-import { type RunResult, TIMELINE_STEP_MS } from '#contract/services/experiments'
+import { type RunResult, TIMELINE_STEP_MS } from '#contract/kafka/experiments'
 import { formatSeconds } from './report-text.ts'
 
 interface RunTimelineProps {

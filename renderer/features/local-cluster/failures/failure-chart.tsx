@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { plural } from '#broker/data/text/format-number'
-import type { Traffic } from '#contract/services/local-cluster'
+import type { Traffic } from '#contract/kafka/local-cluster'
 import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'
 import { cx } from '../../../lib/cx.ts'
 import { Name } from '../../../ui/name/name.tsx'

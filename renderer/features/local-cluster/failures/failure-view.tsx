@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { plural } from '#broker/data/text/format-number'
-import type { LocalNode } from '#contract/services/local-cluster'
+import type { LocalNode } from '#contract/kafka/local-cluster'
 import type { ClusterMap } from '#contract/types/cluster-map'
 import { nodeName } from '../../../domain/local-cluster/node-name.ts'
 import { EmptyState } from '../../../ui/empty-state.tsx'

@@ -1,5 +1,5 @@
 import { formatRate } from '#broker/data/text/format-bytes'
-import type { Traffic } from '#contract/services/local-cluster'
+import type { Traffic } from '#contract/kafka/local-cluster'
 import { averageRate } from '../traffic-text.ts'
 import { BASELINE_DURATION_MS } from '../use-traffic.ts'
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { AppError } from '#contract/errors'
-import type { RecordDetail, RecordPreview, ScanInput } from '#contract/services/messages'
+import type { RecordDetail, RecordPreview, ScanInput } from '#contract/kafka/messages'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { readKeyText } from '../../../domain/records/view/record-texts.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { PayloadPreview } from '#contract/services/messages'
+import type { PayloadPreview } from '#contract/kafka/messages'
 import { compareRecordValues } from './value-change.ts'
 
 const jsonPreview = (text: string): PayloadPreview => ({

@@ -2,7 +2,7 @@
 
 import { findJsonRoot } from '#broker/data/paths/json-outline'
 import { findWrappedPath, listChildren, openEnvelope } from '#broker/data/paths/wrappers'
-import type { PayloadPreview } from '#contract/services/messages'
+import type { PayloadPreview } from '#contract/kafka/messages'
 import { type Cell, readFieldCell } from '#logic/records/cells'
 import { rankFields } from '../../../domain/records/table/rank-fields.ts'
 import { type FieldChange, listDifferences } from '../../../domain/records/view/list-changes.ts'

@@ -1,6 +1,6 @@
 /** What a record says about itself beside its key, value and headers. */
 import type { ReactNode } from 'react'
-import type { Payload, RecordDetail } from '#contract/services/messages'
+import type { Payload, RecordDetail } from '#contract/kafka/messages'
 import { type DecodedFormat, FORMATS, type PayloadFormat } from '#contract/types/payload-formats'
 import { Bytes, Timestamp } from '../../../domain/values/values.tsx'
 import { LinkButton } from '../../../ui/button.tsx'

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { AppReader } from '#contract'
-import type { Payload, RecordDetail, ValueChunk } from '#contract/services/messages'
+import type { Payload, RecordDetail, ValueChunk } from '#contract/kafka/messages'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import type { Payload } from '#contract/services/messages'
+import type { Payload } from '#contract/kafka/messages'
 import { showLetters } from '../../../domain/records/json-tree.tsx'
 import { MarkedText, NO_MARKS } from '../../../domain/records/view/marked-text.tsx'
 import { StateDot } from '../../../ui/badge.tsx'

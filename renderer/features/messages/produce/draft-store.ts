@@ -4,7 +4,7 @@
 
 import { useCallback } from 'react'
 import { z } from 'zod'
-import { Compression, RunKeys } from '#contract/services/producing'
+import { Compression, RunKeys } from '#contract/kafka/producing'
 import { DirectSchema } from '#contract/types/direct-schema'
 import { FormatName } from '#contract/types/payload-formats'
 import { Partitioner } from '#contract/types/write-plan'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Payload, RecordDetail } from '#contract/services/messages'
-import type { PayloadInput } from '#contract/services/producing'
+import type { Payload, RecordDetail } from '#contract/kafka/messages'
+import type { PayloadInput } from '#contract/kafka/producing'
 import {
   draftFromRecord,
   EMPTY_DRAFT,

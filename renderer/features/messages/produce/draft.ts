@@ -1,8 +1,8 @@
 /** The draft: the record that the user is editing in the Produce panel. */
 
 import { findEnvelope, openEnvelope } from '#broker/data/paths/wrappers'
-import type { Payload, RecordDetail } from '#contract/services/messages'
-import type { Compression, EncodingSchema, RunKeys } from '#contract/services/producing'
+import type { Payload, RecordDetail } from '#contract/kafka/messages'
+import type { Compression, EncodingSchema, RunKeys } from '#contract/kafka/producing'
 import type { DirectSchema } from '#contract/types/direct-schema'
 import type { FormatName } from '#contract/types/payload-formats'
 import type { Partitioner, Placement } from '#contract/types/write-plan'

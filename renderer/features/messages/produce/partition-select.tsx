@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import type { PayloadInput } from '#contract/services/producing'
+import type { PayloadInput } from '#contract/kafka/producing'
 import { Partitioner, type WritePlan } from '#contract/types/write-plan'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'

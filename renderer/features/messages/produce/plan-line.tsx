@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { MASK } from '#broker/data/text/mask'
 import type { Caveat } from '#contract/caveat'
-import type { PayloadInput } from '#contract/services/producing'
+import type { PayloadInput } from '#contract/kafka/producing'
 import { LinkButton } from '../../../ui/button.tsx'
 import type { PayloadDraft, ProduceDraft } from './draft.ts'
 import { looksLikeJson } from './json-problem.ts'

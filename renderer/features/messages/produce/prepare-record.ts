@@ -4,7 +4,7 @@
  */
 
 import { formatBytes } from '#broker/data/text/format-bytes'
-import type { PayloadInput, ProduceInput } from '#contract/services/producing'
+import type { PayloadInput, ProduceInput } from '#contract/kafka/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#logic/producing/template'
 import { bytesToBase64, parseHex, utf8Size } from '../../../lib/bytes.ts'

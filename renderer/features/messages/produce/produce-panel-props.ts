@@ -1,6 +1,6 @@
 import type { Ref } from 'react'
-import type { RecordPreview } from '#contract/services/messages'
-import type { ProducedRecord } from '#contract/services/producing'
+import type { RecordPreview } from '#contract/kafka/messages'
+import type { ProducedRecord } from '#contract/kafka/producing'
 
 export interface ProducePanelProps {
   readonly panelRef?: Ref<HTMLElement>

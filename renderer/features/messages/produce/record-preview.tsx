@@ -1,5 +1,5 @@
 import { formatBytes } from '#broker/data/text/format-bytes'
-import type { PayloadInput } from '#contract/services/producing'
+import type { PayloadInput } from '#contract/kafka/producing'
 import { PayloadText } from '../../../domain/records/payload-text.tsx'
 import { Bytes } from '../../../domain/values/values.tsx'
 import { looksLikeJson } from './json-problem.ts'

@@ -4,7 +4,7 @@
  */
 
 import { expect, it } from 'vitest'
-import type { Payload, RecordDetail } from '#contract/services/messages'
+import type { Payload, RecordDetail } from '#contract/kafka/messages'
 import { indentXml } from '#logic/records/xml-text'
 import { draftFromRecord, EMPTY_PAYLOAD, type ProduceDraft } from './draft.ts'
 import { markEdits } from './mark-edits.ts'

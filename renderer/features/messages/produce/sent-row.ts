@@ -1,5 +1,5 @@
-import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/services/messages'
-import type { PayloadInput, ProducedRecord } from '#contract/services/producing'
+import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/kafka/messages'
+import type { PayloadInput, ProducedRecord } from '#contract/kafka/producing'
 import { looksLikeJson } from './json-problem.ts'
 import type { PreparedRecord } from './prepare-record.ts'
 

@@ -3,7 +3,7 @@
  * reload.
  */
 import { z } from 'zod'
-import { ProducedRecord, ProduceInput } from '#contract/services/producing'
+import { ProducedRecord, ProduceInput } from '#contract/kafka/producing'
 import type { ConnectionId } from '#contract/values'
 import { createStore, useStore } from '../../../lib/create-store.ts'
 import { readStored, writeStored } from '../../../lib/local-store.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback, useState } from 'react'
-import type { RecordDetail } from '#contract/services/messages'
+import type { RecordDetail } from '#contract/kafka/messages'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { draftFromRecord, type ProduceDraft } from './draft.ts'

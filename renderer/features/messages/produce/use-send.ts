@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import { AppError, listChoices } from '#contract/errors'
-import type { ProducedRecord, ProduceInput } from '#contract/services/producing'
+import type { ProducedRecord, ProduceInput } from '#contract/kafka/producing'
 import type { ConnectionId } from '#contract/values'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../../bridge/contract-requests.ts'

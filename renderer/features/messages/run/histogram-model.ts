@@ -3,7 +3,7 @@
  * and the SVG paths.
  */
 
-import type { RecordPreview, ScanRange } from '#contract/services/messages'
+import type { RecordPreview, ScanRange } from '#contract/kafka/messages'
 import type { Histogram } from '#contract/types/histogram'
 import { BASELINE_Y, barPath } from '../../../ui/charts/bars-path.ts'
 import { failedPartitions, placeKey, type ScanModel } from '../scan/scan-model.ts'

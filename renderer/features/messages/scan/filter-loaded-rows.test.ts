@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RecordPreview, TopicsScan } from '#contract/services/messages'
+import type { RecordPreview, TopicsScan } from '#contract/kafka/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 import { ConnectionId } from '#contract/values'
 import { continueLiveTail, continueWithAddedFilters, filterLoadedRows } from './filter-loaded-rows.ts'

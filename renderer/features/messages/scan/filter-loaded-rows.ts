@@ -1,6 +1,6 @@
 /** Filters the loaded rows, so that the UI can show matches before the next scan returns records. */
 
-import type { RecordPreview, ScanRange, TopicsScan } from '#contract/services/messages'
+import type { RecordPreview, ScanRange, TopicsScan } from '#contract/kafka/messages'
 import { SEARCH_READ_LIMIT } from '#logic/records/scan-request'
 import { compileRowPredicate } from './row-predicate.ts'
 import { EMPTY_SCAN, modelForResuming, placeKey, type ScanModel } from './scan-model.ts'

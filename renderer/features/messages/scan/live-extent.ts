@@ -2,7 +2,7 @@
  * The offsets that a live tail has covered since it was turned on, under any filter. A filter that matches more than the
  * one before it must read them again, because the records that the old one left out are not loaded.
  */
-import type { PartitionProgress, ScanRange } from '#contract/services/messages'
+import type { PartitionProgress, ScanRange } from '#contract/kafka/messages'
 import { MAX_LIVE_ROWS, placeKey } from './scan-model.ts'
 
 export type LiveExtent = ReadonlyMap<ReturnType<typeof placeKey>, ScanRange>

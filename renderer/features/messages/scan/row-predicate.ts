@@ -4,7 +4,7 @@
  */
 
 import { findEnvelope } from '#broker/data/paths/wrappers'
-import type { PayloadPreview, RecordPreview } from '#contract/services/messages'
+import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import type { FilterTarget, RecordFilter } from '#contract/types/record-filter'
 import { compileFieldPredicate, mayMeanValueField } from '#logic/filter/field-path'
 import { compileTextPredicate } from '#logic/filter/text-predicate'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RecordPreview, ScanEvent } from '#contract/services/messages'
+import type { RecordPreview, ScanEvent } from '#contract/kafka/messages'
 import {
   applyEvents,
   calculateLag,

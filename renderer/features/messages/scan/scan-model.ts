@@ -12,7 +12,7 @@ import type {
   ScanRange,
   SkippedBatches,
   UndecodedRecords,
-} from '#contract/services/messages'
+} from '#contract/kafka/messages'
 import { toScanOrder } from '#logic/records/scan-order'
 
 /** Maximum number of rows that a live tail keeps. The oldest rows are dropped first. */

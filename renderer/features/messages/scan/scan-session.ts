@@ -5,9 +5,9 @@
  */
 
 import type { AppReader } from '#contract'
+import type { ConnectionState } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
-import type { ConnectionState } from '#contract/services/connections'
-import type { RecordPreview, ScanEvent, TopicsScan } from '#contract/services/messages'
+import type { RecordPreview, ScanEvent, TopicsScan } from '#contract/kafka/messages'
 import { continueScan } from '#logic/records/scan-topics'
 import { createStore, type Store } from '../../../lib/create-store.ts'
 import { nowMs } from '../../../lib/now.ts'

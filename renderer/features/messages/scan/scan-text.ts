@@ -3,7 +3,7 @@
 import { formatNames } from '#broker/data/text/format-names'
 import { formatInteger, plural } from '#broker/data/text/format-number'
 import { exactFigure, type Figure, withDoubt } from '#contract/figure'
-import type { PartitionProgress } from '#contract/services/messages'
+import type { PartitionProgress } from '#contract/kafka/messages'
 import { formatPartitions } from '#logic/records/partition-text'
 import { countTailOffsets } from '#logic/records/range'
 import { nowMs } from '../../../lib/now.ts'

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { formatInteger } from '#broker/data/text/format-number'
 import { matchesFilter } from '#broker/data/text/list-filter'
-import { DEFAULT_RECORD_LAYOUT } from '#contract/services/views'
+import { DEFAULT_RECORD_LAYOUT } from '#contract/app/views'
 import { pathText } from '#logic/filter/condition'
 import { fieldColumnId, pathOfColumn } from '#logic/records/cells'
 import { addFields, setVisible } from '../../../domain/records/table/arrange-columns.ts'

@@ -1,6 +1,6 @@
 /** The column that shows where each record has matched the search. It belongs to the search, so no layout stores it. */
 
-import type { RecordMatch, RecordPreview } from '#contract/services/messages'
+import type { RecordMatch, RecordPreview } from '#contract/kafka/messages'
 import { pathOfColumn, readFieldCell } from '#logic/records/cells'
 import type { FieldPath } from '../../../domain/records/table/field-catalog.ts'
 import { widthOfText } from '../../../domain/records/table/table-columns.tsx'

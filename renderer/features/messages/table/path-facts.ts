@@ -3,7 +3,7 @@ import { removeByteMarks } from '#broker/data/paths/byte-marks'
 import { ANY_CHILD, isIndex, ValueView } from '#broker/data/paths/value-view'
 import { parseEpoch } from '#broker/data/time/record-time'
 import { isTimeArray } from '#broker/data/time/time-forms'
-import type { PayloadPreview } from '#contract/services/messages'
+import type { PayloadPreview } from '#contract/kafka/messages'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
 import { parseInstant } from '#logic/records/sort-records'
 

@@ -1,6 +1,6 @@
 import { formatNames } from '#broker/data/text/format-names'
 import { formatInteger } from '#broker/data/text/format-number'
-import { isFiltered, MAX_FIELD_COLUMNS } from '#contract/services/views'
+import { isFiltered, MAX_FIELD_COLUMNS } from '#contract/app/views'
 import { columnName } from '#logic/records/cells'
 import { looksLikeXml } from '#logic/records/xml-text'
 import { useTabFormats } from '../../../domain/records/tab-formats.ts'

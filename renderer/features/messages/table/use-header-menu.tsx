@@ -11,7 +11,7 @@ import {
   X,
 } from 'lucide-react'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import { MAX_CONDITIONS } from '#contract/services/views'
+import { MAX_CONDITIONS } from '#contract/app/views'
 import { compileCellReader, pathOfColumn } from '#logic/records/cells'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { addFields, moveColumn, setVisible } from '../../../domain/records/table/arrange-columns.ts'

@@ -1,8 +1,8 @@
 /** The columns and the order of the loaded records, in both modes of the message browser. */
 
 import { useCallback, useMemo } from 'react'
-import type { RecordPreview } from '#contract/services/messages'
-import type { RecordLayout, RecordSort } from '#contract/services/views'
+import type { RecordLayout, RecordSort } from '#contract/app/views'
+import type { RecordPreview } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'
 import type { DeclaredField } from '#contract/types/declared-field'
 import { alternativesOf } from '#logic/filter/condition'

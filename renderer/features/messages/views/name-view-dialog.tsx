@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { MAX_VIEW_NAME_CHARACTERS, type SavedView } from '#contract/services/views'
+import { MAX_VIEW_NAME_CHARACTERS, type SavedView } from '#contract/app/views'
 import { conditionText } from '#logic/filter/condition'
 import { rangeLabel } from '#logic/records/range'
 import { hasScript } from '#logic/records/view-file'

@@ -4,7 +4,7 @@
  */
 import { useCallback, useState } from 'react'
 import { z } from 'zod'
-import { DEFAULT_RECORD_LAYOUT, RecordLayout, RecordSort, type SavedView } from '#contract/services/views'
+import { DEFAULT_RECORD_LAYOUT, RecordLayout, RecordSort, type SavedView } from '#contract/app/views'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { ARRANGEMENT_STATE } from '../../../domain/records/messages-state.ts'

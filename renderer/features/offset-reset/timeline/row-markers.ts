@@ -1,5 +1,5 @@
 import type { PartitionId } from '#broker/base/partition-key'
-import type { PlannedOffset } from '#contract/services/offsets'
+import type { PlannedOffset } from '#contract/kafka/offsets'
 import { partitionKey, type ResetDraft } from '../draft.ts'
 import { offsetAt, type PartitionTimeline, timeAtOffset } from './partition-timeline.ts'
 import type { TimelineMarkers } from './timeline-drawing.tsx'

@@ -2,7 +2,7 @@
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useMemo, useRef } from 'react'
 import type { PartitionId } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
-import type { PlannedOffset } from '#contract/services/offsets'
+import type { PlannedOffset } from '#contract/kafka/offsets'
 import { partitionKey, type ResetDraft, selectPartitions, setManualOffset } from '../draft.ts'
 import { offsetAt } from './partition-timeline.ts'
 import type { TimelineActions } from './partition-timeline-row.tsx'

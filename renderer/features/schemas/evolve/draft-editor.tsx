@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { type Ref, useMemo, useState } from 'react'
-import type { SchemaVersion } from '#contract/services/schemas'
+import type { SchemaVersion } from '#contract/kafka/schemas'
 import { usePageState } from '../../../navigation/page-state.ts'
 import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'

@@ -1,5 +1,5 @@
 /** Maps the errors of the schema being edited to text ranges, and provides quick fixes. */
-import type { CompatibilityProblem } from '#contract/services/schemas'
+import type { CompatibilityProblem } from '#contract/kafka/schemas'
 import type { TextProblem, TextRange } from '../../../ui/code-editor/code-editor-props.ts'
 import { editedRange, mapRangeToCurrentText, tokenRangeAt } from '../text-range.ts'
 import type { DraftState } from './use-draft-state.ts'

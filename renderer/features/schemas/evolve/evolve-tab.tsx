@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import type { SchemaVersion } from '#contract/services/schemas'
+import type { SchemaVersion } from '#contract/kafka/schemas'
 import type { CodeEditorHandle } from '../../../ui/code-editor/code-editor-props.ts'
 import { StatusBarText } from '../../../ui/layout/slots.tsx'
 import { SplitPane } from '../../../ui/layout/split-pane.tsx'

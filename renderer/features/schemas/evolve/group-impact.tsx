@@ -1,5 +1,5 @@
 import { formatInteger } from '#broker/data/text/format-number'
-import type { LaggingGroup } from '#contract/services/schemas'
+import type { LaggingGroup } from '#contract/kafka/schemas'
 import { GroupLink } from '../../../domain/topics/topic-link.tsx'
 import { cx } from '../../../lib/cx.ts'
 import { unreadRecordColumns } from './unread-record-columns.ts'

@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback } from 'react'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { DraftImpact } from '#contract/services/schemas'
+import type { DraftImpact } from '#contract/kafka/schemas'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useStream } from '../../../bridge/use-stream.ts'
 import { useHidden } from '../../../domain/access/use-hidden.ts'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { CompatibilityLevelCheck } from '#contract/services/schemas'
+import type { CompatibilityLevelCheck } from '#contract/kafka/schemas'
 import { cx } from '../../../lib/cx.ts'
 import { parseJson } from '../../../lib/json-lossless.ts'
 import { Badge, StateDot } from '../../../ui/badge.tsx'

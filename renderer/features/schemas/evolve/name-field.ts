@@ -1,4 +1,4 @@
-import type { CompatibilityProblem } from '#contract/services/schemas'
+import type { CompatibilityProblem } from '#contract/kafka/schemas'
 import type { JsonNode } from '../../../lib/json-lossless.ts'
 import { tokenRangeAt } from '../text-range.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LaggingGroup } from '#contract/services/schemas'
+import type { LaggingGroup } from '#contract/kafka/schemas'
 import { GroupId } from '#contract/values'
 import { unreadRecordColumns } from './unread-record-columns.ts'
 

@@ -1,5 +1,5 @@
 /** Builds the table columns that break down a consumer group's unread records by schema version. */
-import type { LaggingGroup } from '#contract/services/schemas'
+import type { LaggingGroup } from '#contract/kafka/schemas'
 
 export interface UnreadRecordColumn {
   readonly label: string

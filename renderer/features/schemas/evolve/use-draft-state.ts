@@ -5,7 +5,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import type { CompatibilityLevel, DraftCheck, SchemaText, SchemaVersion } from '#contract/services/schemas'
+import type { CompatibilityLevel, DraftCheck, SchemaText, SchemaVersion } from '#contract/kafka/schemas'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { useSchemaDraft } from '../draft-store.ts'

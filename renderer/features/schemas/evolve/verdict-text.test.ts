@@ -4,7 +4,7 @@ import {
   type CompatibilityProblem,
   type DraftCheck,
   type SchemaVersion,
-} from '#contract/services/schemas'
+} from '#contract/kafka/schemas'
 import type { DraftState } from './use-draft-state.ts'
 import {
   getVerdict,

@@ -3,7 +3,7 @@ import {
   type CompatibilityLevelCheck,
   type CompatibilityProblem,
   MAX_PROBLEMS_PER_LEVEL,
-} from '#contract/services/schemas'
+} from '#contract/kafka/schemas'
 import type { StateTone } from '../../../ui/badge.tsx'
 import { LEVEL_EXPLANATIONS, LEVEL_LABELS, violationText } from '../schema-text.ts'
 import type { DraftState } from './use-draft-state.ts'

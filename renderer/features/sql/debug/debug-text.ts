@@ -2,7 +2,7 @@
 
 import { formatDuration } from '#broker/data/text/format-duration'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { Drop, Field, JoinMiss } from '#contract/services/stream-debug'
+import type { Drop, Field, JoinMiss } from '#contract/kafka/stream-debug'
 import type { DropType, OpenWindows, Stage } from '#contract/types/query-stages'
 
 /** Writes a time in the user's zone. */

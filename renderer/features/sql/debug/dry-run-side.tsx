@@ -1,5 +1,5 @@
 import { formatInteger } from '#broker/data/text/format-number'
-import type { RecordView, StateSubject } from '#contract/services/stream-debug'
+import type { RecordView, StateSubject } from '#contract/kafka/stream-debug'
 import type { Stage } from '#contract/types/query-stages'
 import { asText } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'

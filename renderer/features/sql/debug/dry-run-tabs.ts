@@ -1,6 +1,6 @@
 /** The route of a dry run, and the state of its tab, which survives a restart. */
 import { z } from 'zod'
-import { DryRunRequest } from '#contract/services/stream-debug'
+import { DryRunRequest } from '#contract/kafka/stream-debug'
 import { DropType } from '#contract/types/query-stages'
 import { readPageState, usePageState, writePageState } from '../../../navigation/page-state.ts'
 import { linkTo, type PageRoute, type Target } from '../../../navigation/routes.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'react'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { DryRunItem } from '#contract/services/stream-debug'
+import type { DryRunItem } from '#contract/kafka/stream-debug'
 import { KeyText } from '../../../domain/records/payload-text.tsx'
 import { Timestamp } from '../../../domain/values/values.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'

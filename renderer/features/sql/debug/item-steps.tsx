@@ -1,7 +1,7 @@
 import { ArrowRight, Check, Circle } from 'lucide-react'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { formatInteger } from '#broker/data/text/format-number'
-import type { StageTrace } from '#contract/services/stream-debug'
+import type { StageTrace } from '#contract/kafka/stream-debug'
 import type { Stage } from '#contract/types/query-stages'
 import { PlainTable } from '../../../ui/plain-table.tsx'
 import { describeDrop, type TimeText, textOfKey } from './debug-text.ts'

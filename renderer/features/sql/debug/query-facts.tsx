@@ -1,6 +1,6 @@
 import { formatBytes } from '#broker/data/text/format-bytes'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { QueryReport } from '#contract/services/stream-debug'
+import type { QueryReport } from '#contract/kafka/stream-debug'
 import { useGroupLags } from '../../../domain/groups/use-group-lags.ts'
 import { GroupLink, TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { FigureValue } from '../../../domain/values/figure-value.tsx'

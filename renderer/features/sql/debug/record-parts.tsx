@@ -1,6 +1,6 @@
 /** Small views of records that the query page and the dry run share. */
 import { useCallback, useMemo } from 'react'
-import type { Field, JoinMiss, Origin, RecordView } from '#contract/services/stream-debug'
+import type { Field, JoinMiss, Origin, RecordView } from '#contract/kafka/stream-debug'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { formatDate, formatTimeOfDay } from '../../../lib/format-time.ts'

@@ -1,5 +1,5 @@
 /** Moves through the items of a dry run, and through the stages of an item. */
-import type { DryRunItem } from '#contract/services/stream-debug'
+import type { DryRunItem } from '#contract/kafka/stream-debug'
 import { DROP_LABELS, textOfKey } from './debug-text.ts'
 import type { Breakpoint } from './dry-run-tabs.ts'
 

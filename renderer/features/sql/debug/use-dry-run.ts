@@ -1,8 +1,8 @@
 /** Keeps a dry run open while its tab shows. An edit of the SQL runs the same input again; a mistake keeps the last run. */
 import { useDebouncedValue } from '@mantine/hooks'
 import { useEffect, useRef, useState } from 'react'
-import type { KsqlProblem } from '#contract/services/ksql'
-import type { DryRunEvent, DryRunItem, DryRunSummary } from '#contract/services/stream-debug'
+import type { KsqlProblem } from '#contract/kafka/ksql'
+import type { DryRunEvent, DryRunItem, DryRunSummary } from '#contract/kafka/stream-debug'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { useMaskingKey } from '../../../domain/records/use-masking.ts'

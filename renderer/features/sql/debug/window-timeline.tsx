@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { formatDuration } from '#broker/data/text/format-duration'
 import { readDuration } from '#broker/data/text/read-amount'
-import type { StageTrace } from '#contract/services/stream-debug'
+import type { StageTrace } from '#contract/kafka/stream-debug'
 import type { OpenWindows } from '#contract/types/query-stages'
 import { parseTime } from '#logic/filter/parse-time'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'

@@ -1,6 +1,6 @@
 /** The rows of a running query, as a table with one row per key and as a log of changes. */
-import type { KsqlEvent } from '#contract/services/ksql'
-import type { SqlColumn, SqlRow } from '#contract/services/sql'
+import type { KsqlEvent } from '#contract/kafka/ksql'
+import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 
 /** The table and the log each keep this many rows. The oldest go first. */
 export const MAX_LIVE_ROWS = 5_000

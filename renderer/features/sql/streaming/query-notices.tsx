@@ -1,4 +1,4 @@
-import type { KsqlQuery } from '#contract/services/ksql'
+import type { KsqlQuery } from '#contract/kafka/ksql'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { Button } from '../../../ui/button.tsx'
 import type { MenuAction } from '../../../ui/menu.tsx'

@@ -1,6 +1,6 @@
 /** The ksqlDB server and the Flink SQL Gateway that a connection can name. */
-import type { ConnectionProfile } from '#contract/services/connections'
-import { RemoteEngine } from '#contract/services/ksql'
+import type { ConnectionProfile } from '#contract/app/connections'
+import { RemoteEngine } from '#contract/kafka/ksql'
 
 export const ENGINE_LABELS = { builtIn: 'Built in', ksqlDb: 'ksqlDB', flink: 'Flink' } as const
 

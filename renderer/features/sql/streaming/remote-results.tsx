@@ -1,5 +1,5 @@
 import { memo, useState } from 'react'
-import type { RemoteEngine } from '#contract/services/ksql'
+import type { RemoteEngine } from '#contract/kafka/ksql'
 import { TabPanel, Tabs } from '../../../ui/layout/tabs.tsx'
 import { EngineJobs } from './engine-jobs.tsx'
 import { ENGINE_LABELS } from './remote-engines.ts'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { FlinkTranslation } from '#contract/services/ksql'
+import type { FlinkTranslation } from '#contract/kafka/ksql'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'

@@ -1,6 +1,6 @@
 import { memo, useMemo, useState } from 'react'
 import { formatInteger, plural } from '#broker/data/text/format-number'
-import type { KsqlRecordError } from '#contract/services/ksql'
+import type { KsqlRecordError } from '#contract/kafka/ksql'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { asText } from '../../../lib/local-store.ts'

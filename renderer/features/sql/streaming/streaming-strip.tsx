@@ -1,6 +1,6 @@
 import { CircleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { RemoteEngine } from '#contract/services/ksql'
+import type { RemoteEngine } from '#contract/kafka/ksql'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { Segmented } from '../../../ui/fields/segmented.tsx'
 import { SelectField } from '../../../ui/fields/select-field.tsx'

@@ -1,8 +1,8 @@
 /** The columns of the lists on the page Streams. */
 
 import { type Figure, numberOf } from '#contract/figure'
-import type { KsqlQuery, KsqlSource } from '#contract/services/ksql'
-import { queryNameOf } from '#contract/services/ksql'
+import type { KsqlQuery, KsqlSource } from '#contract/kafka/ksql'
+import { queryNameOf } from '#contract/kafka/ksql'
 import { findQueryProblem } from '#logic/health/workload-problems'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { TopicLink } from '../../../domain/topics/topic-link.tsx'

@@ -2,7 +2,7 @@
 
 import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
 import { AppError } from '#contract/errors'
-import type { KsqlQuery, KsqlSource, RemoteEngine } from '#contract/services/ksql'
+import type { KsqlQuery, KsqlSource, RemoteEngine } from '#contract/kafka/ksql'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection, useConnectionId } from '../../../domain/connection/connection-context.tsx'

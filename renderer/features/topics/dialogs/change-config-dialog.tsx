@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { plural } from '#broker/data/text/format-number'
-import { MAX_CHANGES } from '#contract/services/changes'
+import { MAX_CHANGES } from '#contract/kafka/changes'
 import { readConfigValue } from '#logic/changes/config-units'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import { getClientConfigFolder } from '#contract/services/connections'
+import { getClientConfigFolder } from '#contract/app/connections'
 import { checkTopicName } from '#logic/changes/topic-name'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatInteger, formatPercent } from '#broker/data/text/format-number'
-import type { TopicDetail } from '#contract/services/topics'
+import type { TopicDetail } from '#contract/kafka/topics'
 import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#logic/sql/topic-statistics'
 import { Bytes, Count } from '../../../domain/values/values.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'

@@ -12,8 +12,8 @@ import {
   type SqlResult,
   type SqlRow,
   type SqlScope,
-} from '#contract/services/sql'
-import type { TopicDetail } from '#contract/services/topics'
+} from '#contract/kafka/sql'
+import type { TopicDetail } from '#contract/kafka/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

@@ -2,7 +2,7 @@
  * Follows the columns of a file to its end. A JSON record can have fields that the first rows lack: rpk, for example,
  * leaves out an empty key and empty headers. Such a field either becomes its part of the record, or is named in a note.
  */
-import type { ColumnMapping, FileSource } from '#contract/services/copy'
+import type { ColumnMapping, FileSource } from '#contract/kafka/copy'
 import type { FileRow } from '../file-rows.ts'
 import { detectColumns, findDroppedColumns, findExportParts } from '../row-record.ts'
 import type { Tool } from '../tool-exports.ts'

@@ -2,7 +2,7 @@
 
 import { restoreCsvText } from '#broker/data/text/csv-text'
 import { AppError, refusal } from '#contract/errors'
-import type { FileSource } from '#contract/services/copy'
+import type { FileSource } from '#contract/kafka/copy'
 import { createSecondTableCheck } from '#logic/files/second-table'
 import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#logic/files/table-header'
 import {

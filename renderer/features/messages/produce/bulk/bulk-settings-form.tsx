@@ -1,5 +1,5 @@
 import { type ReactNode } from 'react'
-import { MAX_RUN_KEYS, MAX_RUN_RATE, MAX_RUN_RECORDS } from '#contract/services/producing'
+import { MAX_RUN_KEYS, MAX_RUN_RATE, MAX_RUN_RECORDS } from '#contract/kafka/producing'
 import { NumberField } from '../../../../ui/fields/number-field.tsx'
 import { SelectField } from '../../../../ui/fields/select-field.tsx'
 import { TextField } from '../../../../ui/fields/text-field.tsx'

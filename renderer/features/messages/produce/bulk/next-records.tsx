@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import type { PayloadInput, RunKeys } from '#contract/services/producing'
+import type { PayloadInput, RunKeys } from '#contract/kafka/producing'
 import type { WritePlan } from '#contract/types/write-plan'
 import { createRunKeyInput, generateRunKey } from '#logic/producing/run-keys'
 import { parseTemplate, type TemplateExpression } from '#logic/producing/template'

@@ -1,9 +1,9 @@
 /** User settings. The back end stores them, so they are the same in Electron and in a browser. */
 import { z } from 'zod'
 import { mutation, query, stream } from '../define.ts'
+import { Racks } from '../kafka/local-cluster.ts'
 import { DEFAULT_MASKING_RULES } from '../types/default-masking.ts'
 import { DEFAULT_REMOTE_TIER, RemoteTier } from '../types/remote-tier.ts'
-import { Racks } from './local-cluster.ts'
 
 /** Maximum number of entries in each list of `MaskingRules`. */
 const MAX_MASKING_RULES = 200

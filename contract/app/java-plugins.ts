@@ -1,9 +1,9 @@
 /** The Java plugins of this installation, and the workers that Loupe runs on this machine. No tool for assistants calls it. */
 import { z } from 'zod'
 import { mutation, query } from '../define.ts'
+import { ConnectorLogEntry, ConnectUrlChoice } from '../kafka/connect.ts'
+import { FILE_CHUNK_BYTES } from '../kafka/sql.ts'
 import { ConnectionId, TimestampMs } from '../values.ts'
-import { ConnectorLogEntry, ConnectUrlChoice } from './connect.ts'
-import { FILE_CHUNK_BYTES } from './sql.ts'
 
 const Path = z.string().trim().max(4_096)
 const Cluster = z.object({ connectionId: ConnectionId, connectUrl: ConnectUrlChoice })

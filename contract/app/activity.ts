@@ -1,8 +1,8 @@
 /** The activity log: every change that Loupe made to a cluster, and every job that has ended. */
 import { z } from 'zod'
 import { stream } from '../define.ts'
+import { ClusterChange } from '../kafka/changes.ts'
 import { ConnectionId, TimestampMs } from '../values.ts'
-import { ClusterChange } from './changes.ts'
 
 /** Maximum number of entries in one result. */
 export const MAX_ACTIVITY_ENTRIES = 500

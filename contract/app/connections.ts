@@ -3,13 +3,13 @@
 import { z } from 'zod'
 import { OAUTH_GRANTS } from '#broker/model/oauth-settings'
 import { mutation, query, stream } from '../define.ts'
+import { SilentBroker } from '../kafka/brokers.ts'
 import { PinnedCertificates } from '../types/certificates.ts'
 import { BrokerDiagnosis, SuppliedSetting, TestStep } from '../types/connection-checks.ts'
 import { KubernetesListing, KubernetesScope, KubernetesSettings } from '../types/kubernetes.ts'
 import { RegistryUrl, RegistryUrlInput } from '../types/registry-url.ts'
 import { ConnectionTraffic } from '../types/traffic.ts'
 import { ConnectionId, TimestampMs } from '../values.ts'
-import { SilentBroker } from './brokers.ts'
 
 /**
  * The environment of a cluster. For a production cluster, the app shows a coloured frame and enables write protection
