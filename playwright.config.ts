@@ -6,7 +6,7 @@ const MAIN_USER_FLOWS = [/@electron|@desktop/, /(main-tasks|restored-state)\.spe
 
 /** End-to-end tests of the app, over HTTP in Chromium and in Electron. */
 export default defineConfig({
-  testDir: 'e2e/specs',
+  testDir: 'e2e/ui',
   fullyParallel: false,
   // One app and its page do not keep two cores busy.
   workers: 2,

@@ -2,11 +2,22 @@ import path from 'node:path'
 import { defineConfig, minifySync, type Plugin } from 'vite'
 import { entries, externalPackages } from './scripts/entries.ts'
 
-const BROKER_FOLDER = path.join(import.meta.dirname, 'broker', path.sep)
+/** The folders that are imported through entry points. */
+const LAYER_FOLDERS = ['broker', 'electron/engines'].map((name) =>
+  path.join(import.meta.dirname, name, path.sep),
+)
+
+/** Imports have no side effects (STYLE.md). Without this, one name from an entry point would load the modules of all names. */
+export const treeshake = {
+  moduleSideEffects: (id: string) =>
+    LAYER_FOLDERS.some((folder) => path.normalize(id).startsWith(folder)) || id.includes('jsonc-parser')
+      ? false
+      : undefined,
+}
 
 /** What a command needs of local clusters. The bundler would put it into one chunk with the code that starts them. */
 const CLUSTER_BASICS =
-  /broker.(cluster.(control-messages|node-(handle|host|security))|http.port-relay|launch.(container-access|deployment|labs|timer-profiles))[.]ts$/
+  /broker.(server.cluster.(control-messages|node-(handle|host|security))|system.http.port-relay|launch.(container-access|deployment|labs|timer-profiles))[.]ts$/
 
 /** The package decodes its WebAssembly one character at a time, which delays the start of every thread by 15 ms. */
 const decodeWasmNatively: Plugin = {
@@ -112,11 +123,7 @@ export default defineConfig({
       checks: { ineffectiveChunkOptimization: false },
       // A comment with the file of each module would add 300 kB.
       experimental: { attachDebugInfo: 'none' },
-      // Imports have no side effects (STYLE.md). Without this, one name from `#broker` would load the modules of all names.
-      treeshake: {
-        moduleSideEffects: (id) =>
-          path.normalize(id).startsWith(BROKER_FOLDER) || id.includes('jsonc-parser') ? false : undefined,
-      },
+      treeshake,
       output: {
         // Every thread keeps the text of its modules, and one character beyond Latin-1 doubles the size of a file's text.
         // Names and line breaks stay, for stack traces.

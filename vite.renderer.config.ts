@@ -6,7 +6,7 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
-import { deferSchemas } from './vite.main.config.ts'
+import { deferSchemas, treeshake } from './vite.main.config.ts'
 
 /** The workbench runs only after the back end has answered (`app/app.tsx`). Its files can be read and compiled meanwhile. */
 const preloadWorkbench: Plugin = {
@@ -52,6 +52,7 @@ export default defineConfig({
     license: { fileName: 'THIRD-PARTY-LICENSES.md' },
     target: 'chrome130',
     cssTarget: 'chrome130',
+    rolldownOptions: { treeshake },
     chunkSizeWarningLimit: 4_500,
   },
 })

@@ -1,7 +1,7 @@
 /** Topics of a production's size. An order depends only on its index, so a benchmark can ask for the ids that it contains. */
 import { hash } from 'node:crypto'
-import { type KafkaClient, partitionForKey } from '#broker'
 import { DAY_MS, MIB } from '#broker/base/units'
+import { type KafkaClient, partitionForKey } from '#broker/client'
 import { type ScanInput } from '#contract/kafka/messages'
 import { createSearchFilter } from '#contract/types/record-filter'
 import { SEARCH_BUDGET } from '#contract/types/search-plan'

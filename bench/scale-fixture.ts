@@ -5,8 +5,9 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { KafkaClient, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { KCAT_PRODUCE_ARGS, runProcess } from './broker/kcat-load.ts'
 
 export const TOPIC_COUNT = 10_000

@@ -7,7 +7,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { z } from 'zod'
-import { startCluster } from '#broker'
+import { startCluster } from '#broker/launch'
 import { outlineSchema } from '../electron/services/schemas/schema-outline.ts'
 
 const BUF_CONFIG = JSON.stringify({

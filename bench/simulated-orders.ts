@@ -1,7 +1,7 @@
 /** Compares the search for a rising id in 20 GB with that in 2 GB. The brokers and the link are simulated; the search is the real one. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
+import { systemRuntime } from '#broker/system'
 import { ConnectionId } from '#contract/values'
 import type { ClusterAddress } from '../electron/engines/cluster/view/cluster-access.ts'
 import { scan } from '../electron/engines/read/scan/scan.ts'

@@ -4,6 +4,8 @@
  * step. Loupe's own code imports `index.ts` instead.
  */
 
+export type { SaslLogin } from './client/connection/sasl-login.ts'
+export type { ClientAccess } from './client/connection/secured-network.ts'
 export * from './client/library.ts'
 export type {
   ConnectRecord,
@@ -13,35 +15,19 @@ export type {
   SourcePlugin,
   TransformPlugin,
 } from './ecosystem/connect/plugin.ts'
+export type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
+export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
+export type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
+export { createClientRuntime } from './launch/client-runtime.ts'
+export type { ContainerAddresses, ContainerOptions } from './launch/container-access.ts'
 export {
   type AdditionalListener,
-  type BatchHeader,
-  type ClientAccess,
-  type ClusterProtocol,
-  type ConnectOptions,
-  type ContainerAddresses,
-  type ContainerOptions,
-  createClientRuntime,
-  DataDirectoryError,
-  type Isolation,
-  KAFKA_RELEASES,
-  KafkaError,
-  type KafkaRelease,
-  type KsqlOptions,
-  LocalCluster,
-  NEWEST_RELEASE,
-  NodeStartError,
-  type PortChange,
-  parseRelease,
-  type RecordView,
-  type RestProxyOptions,
   type RunningCluster,
-  type SaslLogin,
   type StartClusterOptions,
   startCluster,
-  systemRuntime,
-  type TimerProfile,
-} from './index.ts'
+} from './launch/start-cluster.ts'
+export type { ClusterProtocol } from './launch/start-options.ts'
+export type { TimerProfile } from './launch/timer-profiles.ts'
 export type {
   Application,
   ApplicationDetail,
@@ -58,3 +44,13 @@ export {
   type NewFaultRule,
   type SurvivalRun,
 } from './model/applications/fault.ts'
+export { KAFKA_RELEASES, type KafkaRelease, NEWEST_RELEASE, parseRelease } from './model/kafka-releases.ts'
+export { KafkaError } from './protocol/kafka-error.ts'
+export type { RecordView } from './protocol/record.ts'
+export type { BatchHeader } from './protocol/record-batch.ts'
+export { LocalCluster } from './server/cluster/local-cluster.ts'
+export type { PortChange } from './server/cluster/local-cluster-options.ts'
+export { NodeStartError } from './server/cluster/node-handle.ts'
+export type { Isolation } from './server/cluster/node-host.ts'
+export { DataDirectoryError } from './system/files/directory-lock.ts'
+export { systemRuntime } from './system/runtime/system-runtime.ts'

@@ -1,8 +1,8 @@
 /** What a user must know about a result. A service decides it; the UI, the command and MCP only show it. */
 
 import { z } from 'zod'
-import { fieldsOf } from '#broker/base/objects'
-import { CAVEAT_CODES, CAVEAT_EFFECTS } from '#broker/model/caveat'
+import { fieldsOf } from '#broker/base'
+import { CAVEAT_CODES, CAVEAT_EFFECTS } from '#broker/model'
 
 /** The reason for a caveat. */
 export const CaveatCode = z.enum(CAVEAT_CODES)

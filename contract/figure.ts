@@ -3,7 +3,7 @@
  * does with the other kinds.
  */
 import { z } from 'zod'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { TimestampMs } from './values.ts'
 
 /** How a number that is not exact relates to the truth. */

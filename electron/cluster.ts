@@ -1,5 +1,5 @@
 /** The entry point of `npm run cluster`. The command is loaded afterwards, so that its code comes from the cache. */
-import { preloadNodeThread } from '#broker/system/threads/launch'
+import { preloadNodeThread } from '#broker/system'
 import { useCompileCache } from './platform/compile-cache.ts'
 
 useCompileCache()

@@ -1,7 +1,7 @@
 /** Starts the app without Electron. The HTTP host serves the UI and the services. */
 import path from 'node:path'
-import { DataDirectoryError, systemRuntime } from '#broker'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
+import { DataDirectoryError, systemRuntime } from '#broker/system'
 import { contract } from '#contract'
 import { type AppFlags, parseAppFlags } from './flags/app-flags.ts'
 import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './flags/options.ts'

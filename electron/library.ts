@@ -3,13 +3,12 @@
  * the app, which `broker/` must not import. `broker/package-types.ts` gives the types.
  */
 
-import { describeError } from '#broker/base/logger'
-import { launchCluster } from '#broker/launch/start-cluster'
-import { checkStartOptions } from '#broker/launch/start-options'
+import { describeError } from '#broker/base'
+import { checkStartOptions, launchCluster } from '#broker/launch'
 import { KafkaError, type StartClusterOptions } from '#broker/library'
 import type { RunningCluster } from '#broker/package-types'
 import { openTestControl } from './control/open-test-control.ts'
-import type { Deployment } from './engines/project/read-deployment.ts'
+import type { Deployment } from './engines/project/index.ts'
 import { openStartFiles } from './standalone/start-files.ts'
 import { attachAuditor } from './wiring/attach-auditor.ts'
 

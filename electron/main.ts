@@ -2,8 +2,8 @@
 
 import path from 'node:path'
 import { app, type BrowserWindow, dialog, nativeTheme } from 'electron'
-import { DataDirectoryError, systemRuntime } from '#broker'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
+import { DataDirectoryError, systemRuntime } from '#broker/system'
 import { contract } from '#contract'
 import {
   type AppFlags,

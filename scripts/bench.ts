@@ -23,10 +23,10 @@ import { root } from './steps.ts'
 
 const SUFFIX = '.bench.ts'
 
-const allNames = fs
-  .readdirSync(path.join(root, 'bench'))
-  .filter((file) => file.endsWith(SUFFIX))
-  .map((file) => path.basename(file, SUFFIX))
+const filesByName = new Map(
+  fs.globSync(`bench/*/*${SUFFIX}`, { cwd: root }).map((file) => [path.basename(file, SUFFIX), file]),
+)
+const allNames = [...filesByName.keys()].sort()
 const filters = process.argv.length > 2 ? process.argv.slice(2) : ['']
 const names = filters.flatMap((filter) =>
   allNames.includes(filter)
@@ -35,7 +35,9 @@ const names = filters.flatMap((filter) =>
 )
 
 for (const name of names) {
-  const bench: { run(): Promise<readonly Metric[] | null> } = await import(`../bench/${name}${SUFFIX}`)
+  const bench: { run(): Promise<readonly Metric[] | null> } = await import(
+    `../${filesByName.get(name)?.replaceAll(path.sep, '/')}`
+  )
   process.stdout.write(`\n${name}, at a load average of ${os.loadavg()[0]?.toFixed(1)}\n`)
   const startedAtMs = performance.now()
   const metrics = await withProgress(readResult(root, name)?.durationMs, () => bench.run())

@@ -2,9 +2,11 @@
  * Child process of the consume benchmark: reads one partition up to its high watermark with Loupe's client, at most 8
  * MiB per fetch.
  */
-import { KafkaClient, systemRuntime } from '#broker'
+
 import { MIB } from '#broker/base/units'
+import { KafkaClient } from '#broker/client'
 import { splitBatches } from '#broker/protocol/record-batch'
+import { systemRuntime } from '#broker/system'
 
 const [bootstrap = '', topic = ''] = process.argv.slice(2)
 const client = new KafkaClient({

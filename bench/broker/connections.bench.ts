@@ -4,7 +4,7 @@
  * speed of this machine.
  */
 import { Worker } from 'node:worker_threads'
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import type { Metric } from '../metric.ts'
 
 const CLIENT_COUNT = 500

@@ -6,7 +6,8 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { KafkaClient, systemRuntime } from '../../broker/index.ts'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { openLocalCluster } from '../../broker/launch/start-cluster.ts'
 import { type Metric, median } from '../metric.ts'
 

@@ -3,7 +3,9 @@
  * A single broker hosts every partition, which is the worst case.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { startCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import type { Metric } from '../metric.ts'
 import { measureLongestDelayMs } from './produce-delay.ts'
 

@@ -11,7 +11,9 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { startCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import type { Metric } from '../metric.ts'
 import {
   KCAT_PRODUCE_ARGS,

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 
 /** Without a pause, the producer itself would keep a core busy. */
 const PAUSE_MS = 5

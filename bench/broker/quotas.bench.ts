@@ -1,13 +1,15 @@
 /** Measures the rates of clients that try to exceed their quotas. Each rate should be within 10 % of its quota. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
-import { KafkaClient, type Producer, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type Producer } from '#broker/client'
 import { ClientConnection } from '#broker/client/connection/client-connection'
 import { parseAddress } from '#broker/client/connection/parse-address'
+import { startCluster } from '#broker/launch'
 import { apiVersions } from '#broker/protocol/generated/api-versions'
 import { fetch } from '#broker/protocol/generated/fetch'
 import { produce as produceApi } from '#broker/protocol/generated/produce'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
+import { systemRuntime } from '#broker/system'
 import type { Metric } from '../metric.ts'
 
 /**

@@ -4,8 +4,9 @@
  * once. It takes about five minutes, and needs no quiet machine.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaClient, systemRuntime } from '#broker'
 import { MINUTE_MS } from '#broker/base/units'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { openBackend } from '../../electron/cli/connection/backend.ts'
 import { COMPANY_SIZES, FURTHEST_BEHIND_GROUP, fillCompany } from '../../electron/testing/company/company.ts'

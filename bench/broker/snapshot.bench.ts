@@ -1,6 +1,7 @@
 /** Measures how long a running cluster with 1 GB of records takes to save and restore a snapshot, beside a plain restart. */
 import { randomBytes } from 'node:crypto'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import type { Metric } from '../metric.ts'
 

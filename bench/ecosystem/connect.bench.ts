@@ -7,7 +7,9 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { startCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import {
   POSTGRES_BIN,
   type PostgresServer,

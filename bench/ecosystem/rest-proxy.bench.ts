@@ -1,6 +1,8 @@
 /** Compares batched produce through the REST proxy with Loupe's own producer, on one broker and with as many callers. */
 import http from 'node:http'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { startCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { type Cost, compareRates, runInTurns, timeTask } from '../in-turns.ts'
 import type { Metric } from '../metric.ts'
 

@@ -11,7 +11,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { build } from 'vite'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { startCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { CommandRunner } from '../../e2e/interop/commands.ts'
 import {
   CACHE_FOLDER,

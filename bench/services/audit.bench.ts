@@ -1,6 +1,7 @@
 /** Compares an audit of 1,000,000 records with loading both topics into SQL. Each round starts without snapshots. */
-import { startCluster } from '#broker'
+
 import { assert } from '#broker/base/assert'
+import { startCluster } from '#broker/launch'
 import { createAuditor } from '#logic/audit/create-auditor'
 import { CALL_CONTEXT, openSqlFixture } from '../../electron/testing/sql-fixture.ts'
 import { type Metric, median } from '../metric.ts'

@@ -2,7 +2,9 @@
  * Compares the producer's CPU time per record for `sendBatch` and for `send`. The broker runs in its own process, so
  * its work is not counted. Both methods send the same records, and wait for them in groups of the same size.
  */
-import { KafkaClient, type Producer, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type Producer } from '#broker/client'
+import { startCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { type Metric, median } from '../metric.ts'
 
 const TOPIC = 'bulk-send'

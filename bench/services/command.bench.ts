@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { startCluster } from '#broker'
+import { startCluster } from '#broker/launch'
 import { CommandRunner } from '../../e2e/interop/commands.ts'
 import {
   CACHE_FOLDER,

@@ -1,6 +1,7 @@
 /** Measures the page Data flow in Chromium, on a cluster with 2,000 topics and 500 groups that read four topics each. */
 import type { Page } from 'playwright'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { goToRoute } from '../../e2e/ui/screens/shell.ts'
 import type { Metric } from '../metric.ts'
 import { measureInApp, measureMs, watchFrames } from '../window/app-page.ts'

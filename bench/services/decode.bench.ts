@@ -1,10 +1,12 @@
 /**
  * Measures how fast 1 KiB payloads are decoded to JSON text, and how fast the message browser searches Avro records.
  */
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import type { SchemaText } from '#broker/data/serde/schema-codec'
+import { startCluster } from '#broker/launch'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
+import { systemRuntime } from '#broker/system'
 import type { ScanInput } from '#contract/kafka/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 import { LOCAL_CONNECTION_ID } from '#contract/values'

@@ -4,9 +4,10 @@
  * that cross the link in both directions.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { DAY_MS } from '#broker/base/units'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { openBackend } from '../../electron/cli/connection/backend.ts'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { findFreeAddresses, startApacheBroker } from '../../electron/testing/rights/apache-listeners.ts'

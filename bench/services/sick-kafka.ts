@@ -1,5 +1,5 @@
 /** Three brokers of Apache Kafka behind a VPN, with SCRAM, a login that may only read its team's topics, and transactions. */
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { throwFirstError } from '#broker/client/failures'
 import { grant } from '../../electron/testing/rights/shared-cluster.ts'
 import { startFarCluster } from './far-searches.ts'

@@ -4,7 +4,8 @@
  */
 
 import type { Page } from 'playwright'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { readRegistryUrl, registerSchema, writeSubjects } from '../../e2e/ui/screens/schema-registry.ts'
 import { goToRoute } from '../../e2e/ui/screens/shell.ts'
 import { findKcat } from '../../scripts/test-runner/test-tools.ts'

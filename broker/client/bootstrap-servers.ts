@@ -1,4 +1,4 @@
-import { KafkaError } from '../protocol/kafka-error.ts'
+import { KafkaError } from '../protocol/index.ts'
 import { parseAddress } from './connection/parse-address.ts'
 import type { Endpoint } from './connection-pool.ts'
 

@@ -1,5 +1,5 @@
-import type { Clock } from '../base/clock.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
+import type { Clock } from '../base/index.ts'
+import { KafkaError } from '../protocol/index.ts'
 import type { LinkPace } from './client-types.ts'
 
 /** Default timeout for a client call, including all its retries. */

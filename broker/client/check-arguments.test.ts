@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { systemRuntime } from '../index.ts'
+import { systemRuntime } from '../system/index.ts'
 import { checkRecordBytes } from './check-arguments.ts'
 import { KafkaClient } from './kafka-client.ts'
 

@@ -2,7 +2,7 @@
  * Checks the arguments that JavaScript callers often get wrong, and that would otherwise give a wrong result or an
  * unclear error: text as a value would be written as zero bytes, and a misspelled isolation would show aborted records.
  */
-import { KafkaError } from '../protocol/kafka-error.ts'
+import { KafkaError } from '../protocol/index.ts'
 import type { KafkaClientOptions } from './client-types.ts'
 import type { BatchRecord } from './producer/producer-types.ts'
 

@@ -5,14 +5,12 @@
  */
 
 import { setMaxListeners } from 'node:events'
-import { describeError, type Logger, silentLogger } from '../base/logger.ts'
-import { NO_BROKER } from '../model/fixed-phrases.ts'
-import type { ApiCodec } from '../protocol/codec.ts'
+import { describeError, type Logger, silentLogger } from '../base/index.ts'
+import { NO_BROKER } from '../model/index.ts'
 import { describeQuorum } from '../protocol/generated/describe-quorum.ts'
 import { type FindCoordinatorRequestInput, findCoordinator } from '../protocol/generated/find-coordinator.ts'
 import { type MetadataResponse, metadata as metadataApi } from '../protocol/generated/metadata.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
-import type { ErrorName } from '../protocol/schema/errors.ts'
+import { type ApiCodec, type ErrorName, KafkaError } from '../protocol/index.ts'
 import { parseBootstrapServers } from './bootstrap-servers.ts'
 import { CallScope, DEFAULT_CALL_TIMEOUT_MS } from './call-scope.ts'
 import type {

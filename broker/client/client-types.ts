@@ -1,8 +1,6 @@
 /** Shared types of the client. */
-import type { Int64 } from '../base/int64.ts'
-import type { Logger } from '../base/logger.ts'
-import type { Runtime } from '../base/runtime.ts'
-import type { KafkaError } from '../protocol/kafka-error.ts'
+import type { Int64, Logger, Runtime } from '../base/index.ts'
+import type { KafkaError } from '../protocol/index.ts'
 import type { BrokerStates } from './health/broker-states.ts'
 
 /** How to connect to a cluster. */

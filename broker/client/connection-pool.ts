@@ -3,10 +3,8 @@
  * group membership) use separate connections. A connection is identified by its broker and a name. The pool opens
  * connections on demand and removes closed connections.
  */
-import { describeError } from '../base/logger.ts'
-import { NetworkError } from '../base/network.ts'
-import type { Runtime } from '../base/runtime.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
+import { describeError, NetworkError, type Runtime } from '../base/index.ts'
+import { KafkaError } from '../protocol/index.ts'
 import type { CallScope } from './call-scope.ts'
 import type { LinkPace } from './client-types.ts'
 import { ClientConnection } from './connection/client-connection.ts'

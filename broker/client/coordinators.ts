@@ -2,14 +2,12 @@
  * Caches the coordinators of groups and transactional ids. An entry is removed when the cached broker is unreachable or
  * reports that it is not the coordinator.
  */
-import { BoundedCache } from '../base/bounded-cache.ts'
-import type { Clock } from '../base/clock.ts'
-import type { Random } from '../base/random.ts'
+import { BoundedCache, type Clock, type Random } from '../base/index.ts'
 import type {
   FindCoordinatorRequestInput,
   FindCoordinatorResponse,
 } from '../protocol/generated/find-coordinator.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
+import { KafkaError } from '../protocol/index.ts'
 import type { CallScope } from './call-scope.ts'
 import type { BrokerAddress } from './client-types.ts'
 import { COORDINATOR_ERRORS, errorFromCode, isKafkaError, UnreachableError } from './failures.ts'

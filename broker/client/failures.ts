@@ -1,7 +1,6 @@
 /** Converts error codes to `KafkaError`, and classifies errors by how the client recovers from them. */
-import { NEEDS_OPERATION } from '../model/fixed-phrases.ts'
-import { errorNameOf, KafkaError } from '../protocol/kafka-error.ts'
-import type { ErrorName } from '../protocol/schema/errors.ts'
+import { NEEDS_OPERATION } from '../model/index.ts'
+import { type ErrorName, errorNameOf, KafkaError } from '../protocol/index.ts'
 
 /** A connection could not be opened. The request was not sent, so it can be sent to another broker. */
 export class UnreachableError extends KafkaError {

@@ -7,7 +7,7 @@
  */
 
 import { type FetchResponse, fetch } from '../protocol/generated/fetch.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
+import { KafkaError } from '../protocol/index.ts'
 import type { CallScope } from './call-scope.ts'
 import type { ClientCore } from './client-core.ts'
 import type { FetchedPartition, Isolation, TopicPartition } from './client-types.ts'

@@ -7,9 +7,8 @@
  * with an abort signal.
  */
 
-import { raceAbort } from '../base/race-abort.ts'
-import type { ApiCodec } from '../protocol/codec.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
+import { raceAbort } from '../base/index.ts'
+import { type ApiCodec, KafkaError } from '../protocol/index.ts'
 import type { KafkaAbility } from './abilities.ts'
 import type { Admin } from './admin/admin.ts'
 import { createAdmin } from './admin/create-admin.ts'

@@ -3,14 +3,13 @@
  * cached. Identical concurrent requests are merged into one.
  */
 
-import type { Clock } from '../base/clock.ts'
+import type { Clock } from '../base/index.ts'
 import type {
   MetadataResponse,
   MetadataResponsePartition,
   MetadataResponseTopic,
 } from '../protocol/generated/metadata.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../protocol/reader.ts'
+import { KafkaError, ZERO_UUID } from '../protocol/index.ts'
 import type { BrokerAddress, ClusterMetadata, PartitionMetadata, TopicMetadata } from './client-types.ts'
 import { errorFromCode } from './failures.ts'
 

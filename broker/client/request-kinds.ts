@@ -1,5 +1,5 @@
 /** Sorts requests by how the client must treat them when a broker or the controller does not answer. */
-import type { AnyApiCodec } from '../protocol/codec.ts'
+import type { AnyApiCodec } from '../protocol/index.ts'
 import type { Dependency } from './health/broker-states.ts'
 
 type Api = Pick<AnyApiCodec, 'name'>

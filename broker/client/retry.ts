@@ -1,7 +1,5 @@
-import * as backoff from '../base/backoff.ts'
-import { type Clock, delay } from '../base/clock.ts'
-import type { Random } from '../base/random.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
+import { type Clock, backoffMs as computeBackoffMs, delay, type Random } from '../base/index.ts'
+import { KafkaError } from '../protocol/index.ts'
 import type { CallScope } from './call-scope.ts'
 import {
   INCONCLUSIVE_ERRORS,
@@ -30,7 +28,7 @@ const MAX_SILENT_BROKER_ATTEMPTS = 2
 
 /** Milliseconds to wait before attempt `attempt + 1`: exponential backoff with a limit and +-20 % jitter. */
 export function backoffMs(attempt: number, random: Random): number {
-  return backoff.backoffMs({ firstMs: FIRST_BACKOFF_MS, maxMs: MAX_BACKOFF_MS }, attempt, random)
+  return computeBackoffMs({ firstMs: FIRST_BACKOFF_MS, maxMs: MAX_BACKOFF_MS }, attempt, random)
 }
 
 /** Returns the maximum number of attempts for a call that fails with `error`; 1 if the error is not retriable. */

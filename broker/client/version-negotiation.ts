@@ -5,9 +5,8 @@
  * or close the connection. The client then sends the request in version 0. Source: KIP-511.
  */
 
-import type { AnyApiCodec } from '../protocol/codec.ts'
 import { type ApiVersionsResponse, apiVersions } from '../protocol/generated/api-versions.ts'
-import { errorCode, KafkaError } from '../protocol/kafka-error.ts'
+import { type AnyApiCodec, errorCode, KafkaError } from '../protocol/index.ts'
 import { KAFKA_ABILITIES, type KafkaAbility } from './abilities.ts'
 import type { ClientConnection } from './connection/client-connection.ts'
 import { throwIfError } from './failures.ts'

@@ -2,14 +2,9 @@
  * Controls access to a service of a secured cluster. A service uses topics on behalf of its clients, so a client needs
  * the permission on the topic that the service names for the request.
  */
-import type { Clock } from '../base/clock.ts'
-import { SECOND_MS } from '../base/units.ts'
-import type { Acl } from '../security/acl.ts'
-import { Authorizer, type AuthorizerSettings } from '../security/authorizer.ts'
-import { HttpError } from '../system/http/http-error.ts'
-import type { HttpRequest } from '../system/http/http-request.ts'
-import type { HttpServerOptions } from '../system/http/http-server.ts'
-import { parseAuthorization } from '../system/http/parse-authorization.ts'
+import { type Clock, SECOND_MS } from '../base/index.ts'
+import { type Acl, Authorizer, type AuthorizerSettings } from '../security/index.ts'
+import { HttpError, type HttpRequest, type HttpServerOptions, parseAuthorization } from '../system/index.ts'
 
 /** How long authentication results and ACLs are cached. */
 const CACHE_TTL_MS = SECOND_MS

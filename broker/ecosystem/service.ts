@@ -6,14 +6,19 @@
  * of its own, and this thread relays the bytes. TLS and client certificates therefore work from end to end.
  */
 import { once } from 'node:events'
-import { describeError, type Logger } from '../base/logger.ts'
-import type { KafkaClientOptions } from '../client/library.ts'
-import { basicAuthorization, type HttpEndpoint } from '../system/http/http-client.ts'
-import { CONTAINER_PORT_OFFSET, openPortRelay } from '../system/http/port-relay.ts'
-import { isPortInUse } from '../system/ports/claim-port.ts'
-import { listenOnFirstFreePort } from '../system/ports/free-ports.ts'
-import { type RunningWorker, startWorker } from '../system/threads/start-worker.ts'
-import type { WorkerEntry } from '../system/threads/worker-entries.ts'
+import { describeError, type Logger } from '../base/index.ts'
+import type { KafkaClientOptions } from '../client/index.ts'
+import {
+  basicAuthorization,
+  CONTAINER_PORT_OFFSET,
+  type HttpEndpoint,
+  isPortInUse,
+  listenOnFirstFreePort,
+  openPortRelay,
+  type RunningWorker,
+  startWorker,
+  type WorkerEntry,
+} from '../system/index.ts'
 import type { ServiceSecurity } from './service-guard.ts'
 
 /** After this many crashes, only a request starts the thread again, so that a broken service does not loop. */

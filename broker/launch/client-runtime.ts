@@ -1,8 +1,5 @@
-import { type ClientAccess, createSecuredNetwork } from '../client/connection/secured-network.ts'
-import type { KafkaClientOptions } from '../client/library.ts'
-import { tcpNetwork } from '../system/runtime/node-network.ts'
-import { systemClock } from '../system/runtime/system-clock.ts'
-import { systemRandom } from '../system/runtime/system-random.ts'
+import { type ClientAccess, createSecuredNetwork, type KafkaClientOptions } from '../client/index.ts'
+import { systemClock, systemRandom, tcpNetwork } from '../system/index.ts'
 
 /** Returns the runtime for a Kafka client. If `access` is null, the client uses neither TLS nor SASL. */
 export function createClientRuntime(access: ClientAccess | null): KafkaClientOptions['runtime'] {

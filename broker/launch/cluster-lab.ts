@@ -1,14 +1,15 @@
 /** Gives each local cluster the lab for its applications. */
 
-import { KafkaClient } from '../client/library.ts'
-import type { ApplicationLab } from '../model/applications/application-lab.ts'
-import { createLab } from '../server/applications/control/create-lab.ts'
-import type { Observers } from '../server/applications/control/observers.ts'
-import type { OpenAuditor } from '../server/applications/control/run-auditor.ts'
-import type { LocalCluster } from '../server/cluster/local-cluster.ts'
-import { counterFiles } from '../server/node/match-counter.ts'
-import type { HttpEndpoint } from '../system/http/http-client.ts'
-import type { RunningWorker } from '../system/threads/start-worker.ts'
+import { KafkaClient } from '../client/index.ts'
+import type { ApplicationLab } from '../model/index.ts'
+import {
+  counterFiles,
+  createLab,
+  type LocalCluster,
+  type Observers,
+  type OpenAuditor,
+} from '../server/index.ts'
+import type { HttpEndpoint, RunningWorker } from '../system/index.ts'
 import { createClientRuntime } from './client-runtime.ts'
 import { internalCredentials } from './internal-access.ts'
 import { labs } from './labs.ts'

@@ -2,10 +2,9 @@
  * Makes a local cluster reachable from containers. In a container, 127.0.0.1 is the container itself. Containers
  * therefore get a listener of their own, which advertises the name under which they reach this machine.
  */
-import { isLoopbackAddress } from '../base/ip-address.ts'
-import type { LocalCluster } from '../server/cluster/local-cluster.ts'
-import { additionalClientListeners, type ListenerSettings } from '../server/cluster/node-security.ts'
-import { CONTAINER_PORT_OFFSET } from '../system/http/port-relay.ts'
+import { isLoopbackAddress } from '../base/index.ts'
+import { additionalClientListeners, type ListenerSettings, type LocalCluster } from '../server/index.ts'
+import { CONTAINER_PORT_OFFSET } from '../system/index.ts'
 
 /** The name of the listener for containers. */
 export const CONTAINER_LISTENER = 'CONTAINERS'

@@ -3,9 +3,8 @@
  * listener, on which the brokers, the services and the app reach the cluster whatever the file says.
  */
 
-import type { CompatibilityLevel } from '../model/compatibility-levels.ts'
-import type { LocalCluster } from '../server/cluster/local-cluster.ts'
-import type { ListenerSettings, ScramUser } from '../server/cluster/node-security.ts'
+import type { CompatibilityLevel } from '../model/index.ts'
+import type { ListenerSettings, LocalCluster, ScramUser } from '../server/index.ts'
 import type { ServiceName } from './start-services.ts'
 
 /** Loupe's own super user in such a cluster. Many files define an `admin`, with rights of their own. */

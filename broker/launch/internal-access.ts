@@ -3,10 +3,8 @@
  * inter-broker listener. See docs/internals/security.md.
  */
 
-import type { ClientAccess } from '../client/connection/secured-network.ts'
-import type { LocalCluster } from '../server/cluster/local-cluster.ts'
-import type { NodeSecurity } from '../server/cluster/node-security.ts'
-import { nodeAccessFor } from '../server/node/security/node-credentials.ts'
+import type { ClientAccess } from '../client/index.ts'
+import { type LocalCluster, type NodeSecurity, nodeAccessFor } from '../server/index.ts'
 
 /** The addresses and credentials for an internal client. Plain data, so it can be sent to a worker thread. */
 export interface InternalAccess {

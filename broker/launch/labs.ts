@@ -1,6 +1,6 @@
-import { assert } from '../base/assert.ts'
-import type { ApplicationLab } from '../model/applications/application-lab.ts'
-import type { LocalCluster } from '../server/cluster/local-cluster.ts'
+import { assert } from '../base/index.ts'
+import type { ApplicationLab } from '../model/index.ts'
+import type { LocalCluster } from '../server/index.ts'
 
 /** The lab of each cluster. The supervisor cannot hold it, because it must not depend on the Kafka client. */
 export const labs = new WeakMap<object, ApplicationLab>()

@@ -3,22 +3,19 @@
  * brokers read the records from the file themselves.
  */
 
-import { int64FromJson } from '../base/int64.ts'
-import { MIB, MINUTE_MS } from '../base/units.ts'
-import { waitUntilSolved } from '../base/wait-until.ts'
-import { throwFirstError } from '../client/failures.ts'
-import { KafkaClient } from '../client/library.ts'
-import { DEFAULT_CONTEXT } from '../client/registry/subject-name.ts'
-import { encodeChange, type RegistryChange } from '../ecosystem/registry/registry-record.ts'
-import { createSchemasTopic, SCHEMAS_TOPIC } from '../ecosystem/registry/schema-log.ts'
-import { WRITTEN_DURING_LOAD } from '../model/fixed-phrases.ts'
+import { int64FromJson, MIB, MINUTE_MS, waitUntilSolved } from '../base/index.ts'
+import { DEFAULT_CONTEXT, KafkaClient, throwFirstError } from '../client/index.ts'
+import {
+  createSchemasTopic,
+  encodeChange,
+  type RegistryChange,
+  SCHEMAS_TOPIC,
+} from '../ecosystem/registry/index.ts'
+import { WRITTEN_DURING_LOAD } from '../model/index.ts'
 import { metadata } from '../protocol/generated/metadata.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
-import type { CopyTask } from '../server/cluster/control-messages.ts'
-import type { LocalCluster } from '../server/cluster/local-cluster.ts'
-import type { CopyFile } from '../server/loupe-file/copy-file.ts'
-import type { CopyManifest } from '../server/loupe-file/copy-manifest.ts'
-import { systemClock } from '../system/runtime/system-clock.ts'
+import { KafkaError } from '../protocol/index.ts'
+import type { CopyFile, CopyManifest, CopyTask, LocalCluster } from '../server/index.ts'
+import { systemClock } from '../system/index.ts'
 import { createClientRuntime } from './client-runtime.ts'
 import { internalAccessOf } from './internal-access.ts'
 

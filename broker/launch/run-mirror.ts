@@ -1,13 +1,9 @@
 /** Runs a MirrorMaker 2 file in this process. */
 import path from 'node:path'
-import { parseProperties } from '../data/text/java-properties.ts'
-import { readMirrorFile } from '../ecosystem/connect/connectors/mirror/mirror-file.ts'
-import { withAllowances } from '../ecosystem/connect/connectors/mirror/mirror-problem.ts'
-import { type FlowHost, runFlows } from '../ecosystem/connect/connectors/mirror/run-flows.ts'
-import type { MirrorAllowance } from '../model/allowances.ts'
-import { tcpNetwork } from '../system/runtime/node-network.ts'
-import { systemClock } from '../system/runtime/system-clock.ts'
-import { systemRandom } from '../system/runtime/system-random.ts'
+import { parseProperties } from '../data/index.ts'
+import { type FlowHost, readMirrorFile, runFlows, withAllowances } from '../ecosystem/connect/server.ts'
+import type { MirrorAllowance } from '../model/index.ts'
+import { systemClock, systemRandom, tcpNetwork } from '../system/index.ts'
 import { createLauncher } from './services/connect-launcher.ts'
 import { openClient } from './services/open-client.ts'
 

@@ -7,27 +7,29 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { assert } from '../base/assert.ts'
-import type { LogLevel } from '../base/logger.ts'
-import { checkDrain, drainBroker } from '../client/admin/drain-broker.ts'
-import { KafkaClient } from '../client/library.ts'
-import type { ConnectOptions } from '../ecosystem/connect/worker-options.ts'
-import type { KsqlOptions } from '../ecosystem/ksql/server/server-options.ts'
-import type { RestProxyOptions } from '../ecosystem/rest-proxy/proxy-options.ts'
-import type { ApplicationLab } from '../model/applications/application-lab.ts'
-import { type KafkaRelease, NEWEST_RELEASE, parseRelease } from '../model/kafka-releases.ts'
-import { Observers } from '../server/applications/control/observers.ts'
-import type { RemovalSteps } from '../server/cluster/broker-removal.ts'
-import { LocalCluster } from '../server/cluster/local-cluster.ts'
-import type { PortChange } from '../server/cluster/local-cluster-options.ts'
-import type { Isolation } from '../server/cluster/node-host.ts'
-import type { ClientSettings, ListenerSettings, SecurityProtocol } from '../server/cluster/node-security.ts'
-import { RACK_AWARE_SELECTOR } from '../server/config/broker-settings.ts'
-import { type ListenerLayout, resolveListenerLayout } from '../server/node/listener-layout.ts'
-import { newUuid } from '../server/node/new-uuid.ts'
-import { type PasswordStore, prepareSecurity } from '../server/node/security/development-security.ts'
-import { systemClock } from '../system/runtime/system-clock.ts'
-import { systemRandom } from '../system/runtime/system-random.ts'
+import { assert, type LogLevel } from '../base/index.ts'
+import { checkDrain, drainBroker, KafkaClient } from '../client/index.ts'
+import type { ConnectOptions } from '../ecosystem/connect/index.ts'
+import type { KsqlOptions } from '../ecosystem/ksql/index.ts'
+import type { RestProxyOptions } from '../ecosystem/rest-proxy/index.ts'
+import { type ApplicationLab, type KafkaRelease, NEWEST_RELEASE, parseRelease } from '../model/index.ts'
+import {
+  type ClientSettings,
+  type Isolation,
+  type ListenerLayout,
+  type ListenerSettings,
+  LocalCluster,
+  newUuid,
+  Observers,
+  type PasswordStore,
+  type PortChange,
+  prepareSecurity,
+  RACK_AWARE_SELECTOR,
+  type RemovalSteps,
+  resolveListenerLayout,
+  type SecurityProtocol,
+} from '../server/index.ts'
+import { systemClock, systemRandom } from '../system/index.ts'
 import { createClientRuntime } from './client-runtime.ts'
 import { attachLab } from './cluster-lab.ts'
 import {

@@ -4,23 +4,22 @@
  */
 
 import path from 'node:path'
-import { isIpAddress, isIpv4Address, isWildcardAddress } from '../base/ip-address.ts'
-import { isObject } from '../base/objects.ts'
-import { DIALECTS } from '../ecosystem/rest-proxy/proxy-options.ts'
-import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from '../model/kafka-releases.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
-import { MAX_CONTROLLERS } from '../server/cluster/controller-layout.ts'
-import { DataDirectory } from '../server/cluster/data-directory.ts'
-import { MAX_BROKERS } from '../server/cluster/local-cluster.ts'
-import { ISOLATIONS } from '../server/cluster/node-host.ts'
+import { isIpAddress, isIpv4Address, isObject, isWildcardAddress } from '../base/index.ts'
+import { DIALECTS } from '../ecosystem/rest-proxy/index.ts'
+import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from '../model/index.ts'
+import { KafkaError } from '../protocol/index.ts'
 import {
+  brokerConfigs,
   CONTROLLER_LISTENER,
+  DataDirectory,
+  findStaticConfigProblems,
   INTERNAL_LISTENER,
+  ISOLATIONS,
+  MAX_BROKERS,
+  MAX_CONTROLLERS,
+  MAX_LOG_DIRECTORIES,
   SECURITY_PROTOCOLS,
-} from '../server/cluster/node-security.ts'
-import { findStaticConfigProblems } from '../server/config/alter.ts'
-import { brokerConfigs } from '../server/config/broker-configs.ts'
-import { MAX_LOG_DIRECTORIES } from '../server/log/directories/log-directories.ts'
+} from '../server/index.ts'
 import { TIMER_PROFILES } from './timer-profiles.ts'
 
 /** The names of all options of `startCluster`. Other names are rejected. */

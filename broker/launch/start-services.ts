@@ -1,22 +1,17 @@
 /** Starts the services of a local cluster, for the app, `npm run cluster` and the library. */
 
 import path from 'node:path'
-import { hasRunConnectors } from '../ecosystem/connect/system/marker-file.ts'
-import { prepareWorker } from '../ecosystem/connect/system/prepare-worker.ts'
-import type { ConnectOptions } from '../ecosystem/connect/worker-options.ts'
-import type { KsqlOptions } from '../ecosystem/ksql/server/server-options.ts'
-import type { RestProxyOptions } from '../ecosystem/rest-proxy/proxy-options.ts'
+import { type ConnectOptions, hasRunConnectors, prepareWorker } from '../ecosystem/connect/index.ts'
+import type { KsqlOptions } from '../ecosystem/ksql/index.ts'
+import type { RestProxyOptions } from '../ecosystem/rest-proxy/index.ts'
 import {
   type HostedService,
   type HostOptions,
   hostService,
   type ServiceDefinition,
 } from '../ecosystem/service.ts'
-import type { LocalCluster } from '../server/cluster/local-cluster.ts'
-import { additionalClientListeners, usesSasl, usesTls } from '../server/cluster/node-security.ts'
-import { createNodeDisk } from '../system/runtime/node-disk.ts'
-import type { RunningWorker } from '../system/threads/start-worker.ts'
-import { CLUSTER_WORKERS } from '../system/threads/worker-entries.ts'
+import { additionalClientListeners, type LocalCluster, usesSasl, usesTls } from '../server/index.ts'
+import { CLUSTER_WORKERS, createNodeDisk, type RunningWorker } from '../system/index.ts'
 import { observeRegistry, setLabRegistry } from './cluster-lab.ts'
 import { CONTAINER_LISTENER, containerHostsOf } from './container-access.ts'
 import { internalAccessOf } from './internal-access.ts'

@@ -1,6 +1,6 @@
 /** What a test can do with a running cluster. It needs the services of the app, so `electron/control/` implements it. */
 
-import type { AuditOptions, AuditReport } from '../model/applications/audit.ts'
+import type { AuditOptions, AuditReport } from '../model/index.ts'
 
 /** A wait rejects after `timeoutMs` (default: 30 s), with a message that says what it saw instead. */
 export interface WaitOptions {

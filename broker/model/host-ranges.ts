@@ -2,7 +2,7 @@
  * The host of an ACL: `*`, an address, or a range of addresses in CIDR notation. Source: Kafka's CidrUtils.
  * `ipaddr.js` reads `010.0.0.0` and `::1.2.3.4` as other addresses than Kafka does (ADR 40).
  */
-import { isIpAddress } from '../base/ip-address.ts'
+import { isIpAddress } from '../base/index.ts'
 
 /** The addresses that start with `prefixBits`, which is a text of zeros and ones. */
 interface AddressRange {

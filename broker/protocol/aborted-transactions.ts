@@ -1,4 +1,4 @@
-import type { Int64 } from '../base/int64.ts'
+import type { Int64 } from '../base/index.ts'
 import { decodeMarker } from './control-record.ts'
 import type { BatchHeader } from './record-batch.ts'
 

@@ -2,7 +2,7 @@
  * Control records: the markers that end a transaction in a partition. Source: Kafka's ControlRecordType,
  * EndTxnMarker.
  */
-import type { Int64 } from '../base/int64.ts'
+import type { Int64 } from '../base/index.ts'
 import { type BatchHeader } from './record-batch.ts'
 import { encodeBatch, forEachRecord } from './record-batch-records.ts'
 

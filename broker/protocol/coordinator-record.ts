@@ -1,4 +1,4 @@
-import { assertNever } from '../base/assert.ts'
+import { assertNever } from '../base/index.ts'
 import { groupMetadataKey } from './generated/group-metadata-key.ts'
 import {
   type GroupMetadataValue,

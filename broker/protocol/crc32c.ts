@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module'
-import { assert } from '../base/assert.ts'
+import { assert } from '../base/index.ts'
 
 /**
  * CRC-32C (Castagnoli), the checksum of record batches and producer snapshots. `zlib.crc32` cannot be used, because it

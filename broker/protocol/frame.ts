@@ -1,6 +1,4 @@
-import { assert } from '../base/assert.ts'
-import type { BufferLease, BufferPool } from '../base/buffer-pool.ts'
-import { MIB } from '../base/units.ts'
+import { assert, type BufferLease, type BufferPool, MIB } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
 
 /**

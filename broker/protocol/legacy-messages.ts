@@ -4,7 +4,7 @@
  * converted to a v2 batch, so that readers know only one format. Source: KIP-31, KIP-32.
  */
 import zlib from 'node:zlib'
-import { type Int64, readClampedInt64, readInt64 } from '../base/int64.ts'
+import { type Int64, readClampedInt64, readInt64 } from '../base/index.ts'
 import { compressionNameById, decompress, MAX_DECOMPRESSED_BATCH_BYTES } from './compression/codec.ts'
 import { corruptRecordError } from './record.ts'
 import {

@@ -1,4 +1,4 @@
-import { type Int64, readClampedInt64, readInt64 } from '../base/int64.ts'
+import { type Int64, readClampedInt64, readInt64 } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
 import { MAX_VARINT_BYTES, unzigzag } from './varint.ts'
 

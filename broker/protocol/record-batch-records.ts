@@ -1,5 +1,4 @@
-import { assert } from '../base/assert.ts'
-import { type Int64, maxInt64, subtractInt64, writeInt64 } from '../base/int64.ts'
+import { assert, type Int64, maxInt64, subtractInt64, writeInt64 } from '../base/index.ts'
 import {
   type CompressionName,
   compress,

@@ -2,7 +2,7 @@
  * The checks of a produced batch that need only its header, with Kafka's errors and in Kafka's order. Source:
  * ProduceRequest.validateRecords, UnifiedLog and LogValidator. `broker/server/log/record-checks.ts` checks the records.
  */
-import { REJECTION_PHRASES } from '../model/fixed-phrases.ts'
+import { REJECTION_PHRASES } from '../model/index.ts'
 import { compressionIdByName } from './compression/codec.ts'
 import { KafkaError } from './kafka-error.ts'
 import {

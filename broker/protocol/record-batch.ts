@@ -1,5 +1,5 @@
-import { type Int64, readClampedInt64, readInt64, writeInt64 } from '../base/int64.ts'
-import { REJECTION_PHRASES } from '../model/fixed-phrases.ts'
+import { type Int64, readClampedInt64, readInt64, writeInt64 } from '../base/index.ts'
+import { REJECTION_PHRASES } from '../model/index.ts'
 import { type CompressionName, compressionNameById } from './compression/codec.ts'
 import { crc32c } from './crc32c.ts'
 import { KafkaError } from './kafka-error.ts'

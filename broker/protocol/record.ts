@@ -1,4 +1,4 @@
-import { addInt64, type Int64, toInt64 } from '../base/int64.ts'
+import { addInt64, type Int64, toInt64 } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
 
 /**

@@ -1,5 +1,5 @@
 /** Control records at the start and the end of a metadata snapshot. Source: Kafka's ControlRecordType, KIP-630. */
-import { writeInt64 } from '../base/int64.ts'
+import { writeInt64 } from '../base/index.ts'
 import type { BatchHeader } from './record-batch.ts'
 import { encodeBatch, forEachRecord } from './record-batch-records.ts'
 

@@ -1,4 +1,4 @@
-import { assert } from '../base/assert.ts'
+import { assert } from '../base/index.ts'
 
 /**
  * Sizes and conversions of variable-length integers. `Reader` and `Writer` read and write the bytes. Each byte holds

@@ -1,6 +1,4 @@
-import { assert } from '../base/assert.ts'
-import { type Int64, writeInt64 } from '../base/int64.ts'
-import { KIB } from '../base/units.ts'
+import { assert, type Int64, KIB, writeInt64 } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
 import { unsignedVarintSize, zigzag } from './varint.ts'
 

@@ -1,5 +1,5 @@
 /** Keeps a broker's authorizer in sync with the ACLs in the metadata image, and logs denied requests. */
-import type { Logger } from '../base/logger.ts'
+import type { Logger } from '../base/index.ts'
 import type { Acl, Operation, ResourceType } from './acl.ts'
 import { type AccessDecision, Authorizer, type AuthorizerSettings, type Requester } from './authorizer.ts'
 

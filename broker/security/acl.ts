@@ -2,7 +2,7 @@
  * Defines Kafka's protocol ids for ACL operations, resource types, pattern types and permissions. Also validates ACLs
  * and matches them against filters.
  */
-import { isHostRange } from '../model/host-ranges.ts'
+import { isHostRange } from '../model/index.ts'
 import type { AccessControlEntryRecord } from '../protocol/generated/access-control-entry-record.ts'
 
 /** Operations that a client can perform on a resource. */

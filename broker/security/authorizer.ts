@@ -3,7 +3,7 @@
  * StandardAuthorizer: super users may do everything, a matching DENY takes precedence over every ALLOW, and some
  * operations imply DESCRIBE or DESCRIBE_CONFIGS.
  */
-import { coversHost } from '../model/host-ranges.ts'
+import { coversHost } from '../model/index.ts'
 import {
   type Acl,
   ALL_OPERATIONS,

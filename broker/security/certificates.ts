@@ -3,8 +3,7 @@
  * Node.js generates the keys; node-forge writes the certificates and the PKCS #12 files.
  */
 import { generateKeyPairSync, randomBytes } from 'node:crypto'
-import { isIpAddress } from '../base/ip-address.ts'
-import { DAY_MS } from '../base/units.ts'
+import { DAY_MS, isIpAddress } from '../base/index.ts'
 import { type Asn1, loadForge } from './forge.ts'
 
 const KEY_BITS = 2_048

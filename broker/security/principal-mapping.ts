@@ -3,10 +3,9 @@
  * config value: `RULE:^CN=(.*?),.*$/$1/L,DEFAULT`. Source: SslPrincipalMapper.
  */
 
-import { assert } from '../base/assert.ts'
-import { describeError } from '../base/logger.ts'
-import { JavaRegex } from '../data/serde/values/java-regex.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
+import { assert, describeError } from '../base/index.ts'
+import { JavaRegex } from '../data/serde/index.ts'
+import { KafkaError } from '../protocol/index.ts'
 
 /** Returns the user name, or null if no rule matches the distinguished name. */
 export type PrincipalMapping = (distinguishedName: string) => string | null

@@ -1,7 +1,7 @@
 /** Saved connections: `local` for the built-in cluster, and connections to remote clusters. */
 
 import { z } from 'zod'
-import { OAUTH_GRANTS } from '#broker/model/oauth-settings'
+import { OAUTH_GRANTS } from '#broker/model'
 import { mutation, query, stream } from '../define.ts'
 import { SilentBroker } from '../kafka/brokers.ts'
 import { PinnedCertificates } from '../types/certificates.ts'

@@ -1,12 +1,7 @@
 /** The audit of an application's records, on any cluster. */
 import { z } from 'zod'
-import { HOUR_MS } from '#broker/base/units'
-import {
-  ALLOWABLE_OUTCOMES,
-  AUDIT_OUTCOMES,
-  type AuditReport,
-  type LearnedRule,
-} from '#broker/model/applications/audit'
+import { HOUR_MS } from '#broker/base'
+import { ALLOWABLE_OUTCOMES, AUDIT_OUTCOMES, type AuditReport, type LearnedRule } from '#broker/model'
 import { query, stream } from '../define.ts'
 import { ConnectionId, GroupId, TopicName } from '../values.ts'
 import { SqlProgress } from './sql.ts'

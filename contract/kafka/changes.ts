@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import { isSecretSetting } from '#broker/data/text/config-secrets'
+import { isSecretSetting } from '#broker/data'
 import { Caveats } from '../caveat.ts'
 import { mutation, query, stream } from '../define.ts'
 import {

@@ -1,22 +1,20 @@
 /** The applications of a cluster, and the faults that a local cluster causes for them. */
 
 import { z } from 'zod'
-import { isObject } from '#broker/base/objects'
-import type {
-  ApplicationDetail,
-  Assignment,
-  ClientList,
-  RequestList,
-} from '#broker/model/applications/application'
+import { isObject } from '#broker/base'
 import {
+  type ApplicationDetail,
+  type Assignment,
+  type ClientList,
   type FaultAction,
   type FaultMatch,
   type FaultRule,
   type NewFaultRule,
+  type RequestList,
   SURVIVAL_FAULTS,
   type SurvivalOptions,
   type SurvivalRun,
-} from '#broker/model/applications/fault'
+} from '#broker/model'
 import { type Caveat, incomplete } from '../caveat.ts'
 import { mutation, query } from '../define.ts'
 import { Confirmation, ConnectionId } from '../values.ts'

@@ -1,8 +1,7 @@
 /** Moving records: one pipeline from a topic, a file or a SQL result, through filters and rules, to a topic or a file. */
 
 import { z } from 'zod'
-import { CsvForm } from '#broker/data/text/csv-text'
-import { ENCODINGS } from '#broker/data/text/text-encoding'
+import { CsvForm, ENCODINGS } from '#broker/data'
 import { Caveats } from '../caveat.ts'
 import { mutation, query, stream } from '../define.ts'
 import { Choice } from '../errors.ts'

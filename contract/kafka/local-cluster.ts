@@ -3,7 +3,7 @@
  * controls nodes directly, instead of through the Kafka protocol.
  */
 import { z } from 'zod'
-import { KAFKA_RELEASES } from '#broker/model/kafka-releases'
+import { KAFKA_RELEASES } from '#broker/model'
 import { mutation, query, stream } from '../define.ts'
 import { RemoteTier, SecretAccessKey } from '../types/remote-tier.ts'
 import { BrokerId, ConnectionId, SizeBytes, TimestampMs } from '../values.ts'

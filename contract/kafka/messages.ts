@@ -1,7 +1,7 @@
 /** Reading records: scans, live tail and single records for the message browser. */
 
 import { z } from 'zod'
-import { CsvForm } from '#broker/data/text/csv-text'
+import { CsvForm } from '#broker/data'
 import { Caveats } from '../caveat.ts'
 import { mutation, query, stream } from '../define.ts'
 import { DeclaredField } from '../types/declared-field.ts'

@@ -1,7 +1,7 @@
 /** The schema registry of a connection: subjects, versions, compatibility, and the effect of a new version. */
 
 import { z } from 'zod'
-import { COMPATIBILITY_LEVELS } from '#broker/model/compatibility-levels'
+import { COMPATIBILITY_LEVELS } from '#broker/model'
 import { Caveats } from '../caveat.ts'
 import { query, stream } from '../define.ts'
 import { ConnectionId, GroupId } from '../values.ts'

@@ -3,8 +3,7 @@
  */
 
 import { z } from 'zod'
-import { BYTE_MARKS } from '#broker/data/paths/byte-marks'
-import { CsvForm } from '#broker/data/text/csv-text'
+import { BYTE_MARKS, CsvForm } from '#broker/data'
 import { Caveats } from '../caveat.ts'
 import { mutation, query, stream } from '../define.ts'
 import { PayloadFormats } from '../types/payload-formats.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { splitUrls } from '#broker/model/split-urls'
+import { splitUrls } from '#broker/model'
 
 /**
  * The URL of a schema registry that implements Confluent's REST API. A path `/contexts/NAME` selects a context, for

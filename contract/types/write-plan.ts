@@ -4,7 +4,7 @@
  * A plan leaves the service, so it contains no key and no value of a record.
  */
 import { z } from 'zod'
-import { ALLOWANCE_LABELS } from '#broker/model/allowances'
+import { ALLOWANCE_LABELS } from '#broker/model'
 import type { Choice } from '../errors.ts'
 import { MAX_VALUE_BYTES, PartitionIndex } from '../values.ts'
 import { FormatName } from './payload-formats.ts'

@@ -1,8 +1,8 @@
 /** Experiments of the failure lab, on real clusters. */
 import fs from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
-import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { systemRuntime } from '#broker/system'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import type { Job } from '#contract/app/jobs'

@@ -1,8 +1,10 @@
 /** Runs, rolls back and cancels a reassignment over a link that loses requests and answers. */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { KafkaClient } from '#broker/client'
 import { throwFirstError } from '#broker/client/failures'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'

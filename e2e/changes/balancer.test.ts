@@ -1,7 +1,9 @@
 /** The balancer on three brokers, through the app and through the command. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'

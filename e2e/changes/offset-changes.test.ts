@@ -3,7 +3,7 @@
  * changed, and undo must work.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import type { OffsetsResult, PlannedOffset, ResetStrategy } from '#contract/kafka/offsets'
 import type { ConnectionId } from '#contract/values'
 import {

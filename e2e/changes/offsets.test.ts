@@ -1,7 +1,8 @@
 /** Tests planning and applying offset resets with a real cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type KafkaClient, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import type { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import type { AppServices } from '#contract'
 import type { OffsetsResult, ResetStrategy } from '#contract/kafka/offsets'
 import { createSearchFilter } from '#contract/types/record-filter'

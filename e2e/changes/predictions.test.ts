@@ -1,6 +1,7 @@
 /** A plan names the refusals that Loupe can know. Everyone may use a resource of this cluster until it has an ACL. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { AppClient } from '#contract'
 import type { ClusterChange } from '#contract/kafka/changes'

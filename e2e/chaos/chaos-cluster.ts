@@ -3,10 +3,11 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { KafkaClient, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { KafkaClient } from '#broker/client'
 import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
 import type { Isolation } from '#broker/server/cluster/node-host'
+import { systemRuntime } from '#broker/system'
 
 /** The settings of a chaos run: its duration, which nodes to kill, and how often. */
 export interface ChaosPlan {

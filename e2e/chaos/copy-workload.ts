@@ -4,8 +4,8 @@
  * workers also crash. A `read_committed` consumer must then read every result exactly once.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Consumer, ConsumerRecord, KafkaClient, TransactionalProducer } from '#broker'
 import { type Random, SeededRandom } from '#broker/base/random'
+import type { Consumer, ConsumerRecord, KafkaClient, TransactionalProducer } from '#broker/client'
 import type { RunningCluster } from '#broker/launch/start-cluster'
 import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import {

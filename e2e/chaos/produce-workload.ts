@@ -3,7 +3,7 @@
  * exactly once and in order, and all replicas must have the same bytes.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import {
   type ChaosPlan,
   compareReplicas,

@@ -5,9 +5,10 @@
  * relative to the kills.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import { type KafkaClient, KafkaError, type TransactionalProducer } from '#broker'
 import { type Random, SeededRandom } from '#broker/base/random'
+import type { KafkaClient, TransactionalProducer } from '#broker/client'
 import type { RunningCluster } from '#broker/launch/start-cluster'
+import { KafkaError } from '#broker/protocol'
 import {
   type ChaosPlan,
   compareReplicas,

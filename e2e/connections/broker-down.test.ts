@@ -1,7 +1,8 @@
 /** Tests the services with a cluster in which one broker was killed. */
 
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { type RunningCluster, systemRuntime } from '#broker'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'

@@ -1,7 +1,7 @@
 /** A developer may use the topics and groups of one team. Another team reads one of these topics too. */
 
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { alterUserScramCredentials } from '#broker/protocol/generated/alter-user-scram-credentials'
 import { describeUserScramCredentials } from '#broker/protocol/generated/describe-user-scram-credentials'
 import { saltPassword } from '#broker/security/sasl/scram'

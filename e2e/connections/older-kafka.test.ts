@@ -1,10 +1,11 @@
 /** The everyday jobs and the jobs on a sick cluster, on the versions of Apache Kafka that most companies run. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
 import type { Network } from '#broker/base/network'
 import { DAY_MS } from '#broker/base/units'
+import { KafkaClient } from '#broker/client'
 import { throwFirstError } from '#broker/client/failures'
+import { systemRuntime } from '#broker/system'
 import { skipUnless } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'

@@ -1,7 +1,8 @@
 /** Asks what every page and reading command asks of two Kafka servers that are neither Apache's nor Loupe's. */
 import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { openBackend } from '../../electron/cli/connection/backend.ts'

@@ -4,8 +4,8 @@
  */
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { KafkaClient } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import type { KafkaClient } from '#broker/client'
 import { listSeeds } from '#broker/testing/case-counts'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { scaleTimeout } from '#broker/testing/time-limits'

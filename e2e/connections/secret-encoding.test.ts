@@ -1,6 +1,6 @@
 /** Endpoints differ in whether they decode Basic credentials. What Loupe 0.2.0 has stored must still log in. */
 import { expect, it } from 'vitest'
-import type { ClientAccess } from '#broker'
+import type { ClientAccess } from '#broker/client'
 import { PropertyReader } from '#broker/client/properties/property-reader'
 import { readClientAccess } from '#broker/client/properties/security-properties'
 import { forgetAccessTokens, getAccessToken } from '#broker/system/http/access-token'

@@ -1,8 +1,9 @@
 /** Tests the services against a real cluster, using the same calls as the UI. */
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { numberOf } from '#contract/figure'

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { partitionForKey } from '#broker'
+import { partitionForKey } from '#broker/client'
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import type { CopyRule } from '#contract/kafka/copy'

@@ -1,7 +1,9 @@
 /** Mirrors transactions and a compacted topic exactly once, while the mirror and brokers on both sides are killed. */
 import { expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { createTopic, readGroupOffset, readRecords } from '#broker/ecosystem/connect/testing/mirror-fixture'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { startMirror } from './mirror-process.ts'

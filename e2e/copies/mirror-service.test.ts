@@ -1,6 +1,7 @@
 /** Mirrors between two local clusters, through the services of the app. The tests build on each other. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import type { Drill, MirrorSpec } from '#contract/kafka/mirror'

@@ -1,8 +1,9 @@
 /** Tests the history sampler against a real cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, systemRuntime } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ConnectionId } from '#contract/values'

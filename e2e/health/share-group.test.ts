@@ -1,9 +1,10 @@
 /** Tests how the services report a share group: its partition assignment, its start offset and its lag. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, systemRuntime } from '#broker'
+import type { RunningCluster } from '#broker/launch'
 import { alterShareGroupOffsets } from '#broker/protocol/generated/alter-share-group-offsets'
 import { shareFetch } from '#broker/protocol/generated/share-fetch'
 import { shareGroupHeartbeat } from '#broker/protocol/generated/share-group-heartbeat'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ConnectionId } from '#contract/values'

@@ -2,8 +2,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { startCluster } from '#broker/launch/start-cluster'
+import { systemRuntime } from '#broker/system'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { REQUIRES_BUILD, runTypeScriptProgram } from './typescript-project.ts'
 

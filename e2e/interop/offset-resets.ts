@@ -5,9 +5,10 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
+import type { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { silentLogger } from '../../broker/base/logger.ts'
-import { type KafkaClient, systemRuntime } from '../../broker/index.ts'
 import type { ResetStrategy } from '../../contract/kafka/offsets.ts'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
 import { createOffsetsService } from '../../electron/services/offsets/offsets-service.ts'

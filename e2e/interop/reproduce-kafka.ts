@@ -1,7 +1,7 @@
 /** Makes exact copies of Apache Kafka, and compares what librdkafka and Java's consumer get from both. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { SeededRandom } from '#broker/base/random'
-import type { KafkaClient } from '#broker/client/library'
+import type { KafkaClient } from '#broker/client'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { FIRST_TIME_MS, fillSource, readBothSides } from '../../electron/testing/exact-copy-fixture.ts'
 import { startApacheKafka } from './apache-kafka.ts'

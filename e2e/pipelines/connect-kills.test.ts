@@ -2,13 +2,14 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { callConnect } from '#broker/ecosystem/connect/testing/connect-fixture'
 import {
   POSTGRES_BIN,
   POSTGRES_PASSWORD,
   startPostgres,
 } from '#broker/ecosystem/connect/testing/postgres-server'
+import { systemRuntime } from '#broker/system'
 import { skipUnless } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'

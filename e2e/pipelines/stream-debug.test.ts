@@ -1,7 +1,8 @@
 /** The query page and dry runs, through the services. */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { runTestScript } from '#broker/ecosystem/ksql/engine/run-test-script'
+import { systemRuntime } from '#broker/system'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { SqlRun } from '#contract/kafka/sql'

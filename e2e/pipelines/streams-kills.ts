@@ -4,8 +4,9 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { serdes } from '#broker/streams-library'
+import { systemRuntime } from '#broker/system'
 
 const EVENTS = ['kill the worker', 'join', 'kill a broker', 'leave', 'join', 'kill the second'] as const
 const CUSTOMER_COUNT = 50

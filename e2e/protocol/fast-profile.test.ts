@@ -2,7 +2,8 @@
  * Tests controller and leader elections with the `fast` timing profile. `bench/failover` measures how long they take.
  */
 import { describe, expect, it } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { uniqueName, useCluster } from '../clients/wire-cluster.ts'
 

@@ -5,9 +5,10 @@
  */
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { updateFeatures } from '#broker/protocol/generated/update-features'
 import { errorNameOf } from '#broker/protocol/kafka-error'
+import { systemRuntime } from '#broker/system'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { JAVA_FLAGS, REQUIRES_JAVA } from '../clients/external-clients.ts'
 import { uniqueName, useCluster } from '../clients/wire-cluster.ts'

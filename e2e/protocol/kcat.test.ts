@@ -1,5 +1,8 @@
 /** Tests the cluster with kcat, which uses librdkafka 2. Many client libraries are based on librdkafka. */
+
 import { afterEach, describe, expect, it } from 'vitest'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { killKcatProcesses, REQUIRES_KCAT, runKcat, startKcatConsumer } from '../clients/kcat.ts'
 import { uniqueName, useCluster, waitUntil } from '../clients/wire-cluster.ts'
 
@@ -122,7 +125,6 @@ describe('kcat (librdkafka)', REQUIRES_KCAT, () => {
   })
 
   async function createTopic(topic: string, partitionCount: number): Promise<void> {
-    const { KafkaClient, systemRuntime } = await import('#broker')
     const client = new KafkaClient({
       bootstrapServers: bootstrap().split(','),
       clientId: 'wire-test',

@@ -1,6 +1,7 @@
 /** Tests a cluster with one process per node. The tests kill and freeze the processes to simulate host failures. */
 import { describe, expect, it } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { uniqueName, useCluster, waitUntil } from '../clients/wire-cluster.ts'
 

@@ -3,7 +3,7 @@
  * covers quirks 1 to 10.
  */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { apiVersions } from '#broker/protocol/generated/api-versions'
 import { createTopics } from '#broker/protocol/generated/create-topics'
 import { deleteTopics } from '#broker/protocol/generated/delete-topics'
@@ -17,6 +17,7 @@ import { errorCode, errorNameOf } from '#broker/protocol/kafka-error'
 import { BATCH_FIELD_POSITIONS, writeCrc } from '#broker/protocol/record-batch'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import { errors } from '#broker/protocol/schema/errors'
+import { systemRuntime } from '#broker/system'
 import {
   buildProduceRequest,
   createRecord,

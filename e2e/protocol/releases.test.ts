@@ -1,7 +1,8 @@
 /** Tests clients against a cluster that emulates an older Kafka release, including its transaction protocol. */
 import { Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { kcatConfigArgs, REQUIRES_KCAT, runKcat } from '../clients/kcat.ts'
 import { uniqueName, useCluster, waitUntil } from '../clients/wire-cluster.ts'

@@ -4,9 +4,10 @@
  */
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { createTopics } from '#broker/protocol/generated/create-topics'
 import { incrementalAlterConfigs } from '#broker/protocol/generated/incremental-alter-configs'
+import { systemRuntime } from '#broker/system'
 import { REQUIRES_JAVA, runJava } from '../clients/external-clients.ts'
 import { createRecord, eventually, sendProduce, type Topic } from '../clients/raw-calls.ts'
 import { RawClient } from '../clients/raw-client.ts'

@@ -1,8 +1,9 @@
 /** Tiered storage on real disks and on MinIO, read with KafkaJS. */
 import { Kafka, logLevel } from 'kafkajs'
 import { expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { S3Store } from '#broker/server/log/remote/s3-store'
+import { systemRuntime } from '#broker/system'
 import { skipUnless } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { SERVERS, startMinio } from '#broker/testing/storage-servers'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
 import { explainPosition } from '../../electron/services/recovery/explain-position.ts'
 import { createFakeClient, DEFAULT_SCAN_INPUT } from '../../electron/testing/scan-fixture.ts'

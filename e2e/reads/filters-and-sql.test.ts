@@ -1,9 +1,9 @@
 /** For generated records of each format, a filter and its SQL select the same records, and the table and SQL sort them alike. */
 import { encode as encodeMessagePack } from '@msgpack/msgpack'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { ValueView } from '#broker/data/paths/value-view'
+import type { RunningCluster } from '#broker/launch'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'

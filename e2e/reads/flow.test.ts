@@ -2,8 +2,10 @@
 
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { createClientRuntime, KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { createClientRuntime } from '#broker/launch'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'

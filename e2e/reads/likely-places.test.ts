@@ -1,7 +1,8 @@
 /** Looks for old records in topics that are large enough for guesses, through the window's call, a trace and MCP. */
 import avro from 'avsc'
 import { afterAll, assert, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, partitionForKey, systemRuntime } from '#broker'
+import { KafkaClient, partitionForKey } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'

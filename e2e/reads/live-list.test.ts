@@ -4,9 +4,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
 import { assert } from '#broker/base/assert'
 import { SeededRandom } from '#broker/base/random'
+import type { RunningCluster } from '#broker/launch'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'

@@ -1,9 +1,11 @@
 /** Tests the message browser with a real cluster: transactions, and topics that change during a scan. */
 import kafkajs from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { type KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { DAY_MS } from '#broker/base/units'
+import type { KafkaClient } from '#broker/client'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'

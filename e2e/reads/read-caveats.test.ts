@@ -1,8 +1,8 @@
 /** Every reader of generated topics gives all committed records, or names the transaction that holds some back. */
 
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { KafkaClient } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import type { KafkaClient } from '#broker/client'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { type Caveat, listMessages } from '#contract/caveat'

@@ -5,8 +5,8 @@
 
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import type { KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
+import type { KafkaClient } from '#broker/client'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { type Caveat, listMessages } from '#contract/caveat'

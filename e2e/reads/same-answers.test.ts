@@ -1,9 +1,10 @@
 /** Apart from masking and rights, each reading tool gives an assistant what the app sees, also when things are broken. */
 
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { KafkaClient } from '#broker/client'
 import { createTopic } from '#broker/ecosystem/connect/testing/mirror-fixture'
+import { systemRuntime } from '#broker/system'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
 import { openBackend } from '../../electron/cli/connection/backend.ts'

@@ -2,7 +2,8 @@
 import avsc from 'avsc'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, systemRuntime } from '#broker'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createSchemaCache } from '../../electron/engines/decode/schema-decoders.ts'
 

@@ -1,9 +1,11 @@
 /** Reads records whose keys and values have schemas, with a real cluster and its schema registry. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import type { SchemaText } from '#broker/data/serde/schema-codec'
+import type { RunningCluster } from '#broker/launch'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { RecordPreview, ScanInput } from '#contract/kafka/messages'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'

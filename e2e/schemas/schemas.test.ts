@@ -1,9 +1,9 @@
 /** Tests the `schemasService` service with a real cluster and its registry. */
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import type { RunningCluster } from '#broker/launch'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'

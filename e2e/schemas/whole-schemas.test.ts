@@ -2,7 +2,7 @@
 
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
+import type { RunningCluster } from '#broker/launch'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { ConnectionInput } from '#contract/app/connections'

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { text as readBody } from 'node:stream/consumers'
 import zlib from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { type RunningCluster } from '#broker'
+import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { getFormatsStorageKey } from '#contract/types/payload-formats'
 import plainSamples from '../../electron/testing/plain-samples/samples.json' with { type: 'json' }

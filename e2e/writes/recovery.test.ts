@@ -3,7 +3,9 @@
 import { randomBytes } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { type ProducerRecord, type RunningCluster, readRecord, systemRuntime } from '#broker'
+import { type ProducerRecord, readRecord } from '#broker/client'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import {
   DEAD_LETTER_PAGE_RECORDS,

@@ -4,7 +4,6 @@
  * that its records cross.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import {
   POSTGRES_BIN,
@@ -12,6 +11,7 @@ import {
   type PostgresServer,
   startPostgres,
 } from '#broker/ecosystem/connect/testing/postgres-server'
+import { systemRuntime } from '#broker/system'
 import { listSeeds } from '#broker/testing/case-counts'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { skipUnless } from '#broker/testing/requirements'

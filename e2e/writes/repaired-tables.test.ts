@@ -5,8 +5,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { partitionForKey } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { partitionForKey } from '#broker/client'
 import {
   POSTGRES_BIN,
   POSTGRES_PASSWORD,

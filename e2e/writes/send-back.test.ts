@@ -1,8 +1,9 @@
 /** Send back searches again before and after it writes. The truth is a full read of the topics. */
 import { crc32 } from 'node:zlib'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { KafkaClient, type RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { KafkaClient } from '#broker/client'
+import type { RunningCluster } from '#broker/launch'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { NewerRecordChoices } from '#contract/kafka/recovery'

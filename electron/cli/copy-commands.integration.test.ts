@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type RunningCluster } from '#broker'
+import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { createCommandFixture } from '../testing/command-fixture.ts'

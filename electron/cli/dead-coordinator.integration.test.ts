@@ -1,6 +1,7 @@
 /** Kafka omits a dead broker from its metadata, so no request fails although its groups and transactions are missing. */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { type RunningCluster, systemRuntime } from '#broker'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'

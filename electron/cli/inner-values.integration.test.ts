@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
+import type { RunningCluster } from '#broker/launch'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createCommandFixture } from '../testing/command-fixture.ts'

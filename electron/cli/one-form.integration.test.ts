@@ -1,6 +1,8 @@
 /** Every command lists the same columns wherever its output goes, and ends an incomplete result with the same exit code. */
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
-import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'

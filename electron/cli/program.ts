@@ -1,6 +1,6 @@
 /** Parses the command line, runs the command, and turns its error into one line and an exit code. */
 import { CommanderError, Command as Parser } from 'commander'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { AppError, type AppErrorCode, listChoices } from '#contract/errors'
 import { formatUsageError, UsageError } from '../flags/options.ts'
 import { addFlags, splitParserError } from '../flags/parse-flags.ts'

@@ -1,6 +1,6 @@
 /** Reads connectors in the form that commands and assistants get. The field names are released names. */
 
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { listMessages } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import type { Connector } from '#contract/kafka/connect'

@@ -1,6 +1,7 @@
 /** `loupe consume` with several topics and with a pattern. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import type { KafkaClient, RunningCluster } from '#broker'
+import type { KafkaClient } from '#broker/client'
+import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { createCommandFixture } from '../testing/command-fixture.ts'

@@ -2,7 +2,7 @@
  * Collects the caveats of every result that a command or a tool receives. The command line and the MCP server show them at
  * the end, so a single command or tool cannot forget them.
  */
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf } from '#broker/base'
 import type { AppClient } from '#contract'
 import { type Caveat, Caveats, mergeCaveats, withSubject } from '#contract/caveat'
 

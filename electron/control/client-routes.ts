@@ -1,18 +1,15 @@
 /** The routes of the control port that see and break applications. Bodies and answers are plain JSON. */
 
-import { fieldsOf } from '#broker/base/objects'
-import type { ApplicationLab } from '#broker/model/applications/application-lab'
-import { FaultError } from '#broker/model/applications/fault'
-import { parseAssignment } from '#broker/model/applications/parse-assignment'
+import { fieldsOf } from '#broker/base'
 import {
+  type ApplicationLab,
+  FaultError,
+  parseAssignment,
   parseFaultAction,
   parseFaultRule,
   parseSurvivalOptions,
-} from '#broker/model/applications/parse-fault'
-import { HttpError } from '#broker/system/http/http-error'
-import { jsonReply } from '#broker/system/http/http-reply'
-import type { HttpRequest } from '#broker/system/http/http-request'
-import type { HttpRoute } from '#broker/system/http/http-routes'
+} from '#broker/model'
+import { HttpError, type HttpRequest, type HttpRoute, jsonReply } from '#broker/system'
 
 const STATUSES = { 'invalid-input': 400, 'not-found': 404, 'cluster-error': 409 }
 

@@ -1,12 +1,9 @@
 /** Reads and restores what a cluster stores beside topics and groups: configs, ACLs, quotas and users. */
 
-import { throwFirstError } from '#broker/client/failures'
-import type { ConfigResource, KafkaClient } from '#broker/client/library'
+import { type ConfigResource, type KafkaClient, throwFirstError } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { listConfigResources } from '#broker/protocol/generated/list-config-resources'
-import { KafkaError } from '#broker/protocol/kafka-error'
-import { MIN_ISR_CONFIG } from '#broker/server/metadata/cluster-configs'
-import { CONFIG_RESOURCE } from '#broker/server/metadata/configs'
-import { SCHEMAS_TOPIC } from '#broker/server/node/schema-cache'
+import { CONFIG_RESOURCE, MIN_ISR_CONFIG, SCHEMAS_TOPIC } from '#broker/server'
 import { AppError } from '#contract/errors'
 
 /** The `ConfigSource` of a value that was set on the resource itself. */

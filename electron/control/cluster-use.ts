@@ -1,7 +1,7 @@
 /** Decides whether an application has used a cluster. Otherwise, a check has nothing to judge. */
 
-import { formatNames } from '#broker/data/text/format-names'
-import type { Application } from '#broker/model/applications/application'
+import { formatNames } from '#broker/data'
+import type { Application } from '#broker/model'
 import { isDemoClient } from '#logic/demo-shop'
 
 export interface ClusterUse {

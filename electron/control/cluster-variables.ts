@@ -1,5 +1,5 @@
 /** Chooses the variables through which the command of `loupe run` finds its cluster. */
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 
 /** The variable for each field of the cluster's JSON line. */
 const VARIABLES = [

@@ -4,22 +4,19 @@
  */
 
 import { randomUUID } from 'node:crypto'
+import { createLogger, SECOND_MS } from '#broker/base'
+import { asSentence } from '#broker/data'
+import { labOf } from '#broker/launch'
+import { KafkaError } from '#broker/protocol'
+import { type LocalCluster, MAX_DISK_LATENCY_MS, MAX_RACK_DELAY_MS, NodeStartError } from '#broker/server'
 import {
-  KafkaError,
-  type LocalCluster,
-  labOf,
-  MAX_DISK_LATENCY_MS,
-  MAX_RACK_DELAY_MS,
-  NodeStartError,
-} from '#broker'
-import { createLogger } from '#broker/base/logger'
-import { SECOND_MS } from '#broker/base/units'
-import { asSentence } from '#broker/data/text/sentence'
-import { HttpError } from '#broker/system/http/http-error'
-import { jsonReply } from '#broker/system/http/http-reply'
-import type { HttpRequest } from '#broker/system/http/http-request'
-import type { HttpRoute } from '#broker/system/http/http-routes'
-import { type HttpServer, openHttpServer } from '#broker/system/http/http-server'
+  HttpError,
+  type HttpRequest,
+  type HttpRoute,
+  type HttpServer,
+  jsonReply,
+  openHttpServer,
+} from '#broker/system'
 import { createClientRoutes } from './client-routes.ts'
 
 const MAX_FREEZE_SECONDS = 86_400

@@ -1,12 +1,16 @@
 /** Reads what the waits need to know of a group. */
 
-import { throwFirstError } from '#broker/client/failures'
-import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } from '#broker/client/library'
-import { formatNames } from '#broker/data/text/format-names'
-import { plural } from '#broker/data/text/format-number'
-import { decodeSubscribedTopics } from '#broker/protocol/consumer-protocol'
+import {
+  type ClusterMetadata,
+  type GroupDescription,
+  type KafkaClient,
+  type TopicPartition,
+  throwFirstError,
+} from '#broker/client'
+import { formatNames, plural } from '#broker/data'
+import { decodeSubscribedTopics } from '#broker/protocol'
 import { describeGroups } from '#broker/protocol/generated/describe-groups'
-import { compileTopicRegex } from '#broker/server/group/consumer/topic-regex'
+import { compileTopicRegex } from '#broker/server'
 import { AppError } from '#contract/errors'
 import { runOnBrokers, type TestCluster } from './test-cluster.ts'
 

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import type { LocalCluster } from '#broker'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
+import type { LocalCluster } from '#broker/server'
 import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#logic/shell/shell-command'
 

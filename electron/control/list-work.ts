@@ -1,7 +1,6 @@
-import type { HostedService } from '#broker'
-import { fieldsOf } from '#broker/base/objects'
-import { HttpClient } from '#broker/system/http/http-client'
-import { systemRuntime } from '#broker/system/runtime/system-runtime'
+import { fieldsOf } from '#broker/base'
+import type { HostedService } from '#broker/ecosystem/service'
+import { HttpClient, systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { DEFAULT_TIMEOUT_MS, type TestCluster } from './test-cluster.ts'
 

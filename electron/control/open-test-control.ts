@@ -1,4 +1,4 @@
-import type { TestControl } from '#broker/launch/test-control'
+import type { TestControl } from '#broker/launch'
 import type { ControlledParts, TestActions } from './test-actions.ts'
 import type { FoundRecords } from './test-records.ts'
 

@@ -4,11 +4,10 @@
  * topics has unread records; it asks for the group's topics instead.
  */
 
-import { labOf } from '#broker'
-import type { ClusterMetadata, GroupDescription } from '#broker/client/library'
-import { isDefaultName, toApplicationName } from '#broker/model/applications/client-name'
-import type { TopicLookup } from '#broker/model/applications/topic-lookup'
-import type { TaskResult } from '#broker/server/cluster/control-messages'
+import type { ClusterMetadata, GroupDescription } from '#broker/client'
+import { labOf } from '#broker/launch'
+import { isDefaultName, type TopicLookup, toApplicationName } from '#broker/model'
+import type { TaskResult } from '#broker/server'
 import { listAssigned } from './group-facts.ts'
 import { runOnBrokers, type TestCluster } from './test-cluster.ts'
 

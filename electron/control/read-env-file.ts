@@ -1,5 +1,5 @@
 import fs from 'node:fs'
-import { parseEnvFile } from '../engines/project/variables.ts'
+import { parseEnvFile } from '../engines/project/index.ts'
 
 /** Returns the variables of the `.env` file in the current folder. Unlike `util.parseEnv`, it expands `${NAME}`. */
 export function readEnvFile(environment: NodeJS.ProcessEnv): Record<string, string> {

@@ -1,7 +1,5 @@
-import { partitionKey } from '#broker/base/partition-key'
-import { MIB } from '#broker/base/units'
-import type { KafkaClient, TopicMetadata } from '#broker/client/library'
-import type { BatchRecord } from '#broker/client/producer/producer-types'
+import { MIB, partitionKey } from '#broker/base'
+import type { BatchRecord, KafkaClient, TopicMetadata } from '#broker/client'
 import { AppError } from '#contract/errors'
 import { listPartitions, readOffsets } from './test-cluster.ts'
 

@@ -1,14 +1,13 @@
-import { fieldsOf, tryParseJson } from '#broker/base/objects'
+import { fieldsOf, tryParseJson } from '#broker/base'
 import {
   formerSubjectOf,
   isRetiredSubject,
   parseSubject,
   qualifySubject,
   RETIRED_SUBJECT,
-} from '#broker/client/registry/subject-name'
-import { SCHEMAS_TOPIC } from '#broker/server/node/schema-cache'
-import { HttpClient } from '#broker/system/http/http-client'
-import { systemRuntime } from '#broker/system/runtime/system-runtime'
+} from '#broker/client'
+import { SCHEMAS_TOPIC } from '#broker/server'
+import { HttpClient, systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { DEFAULT_TIMEOUT_MS, readOffsets, type TestCluster } from './test-cluster.ts'
 

@@ -1,10 +1,8 @@
 /** The routes of the control port that wait, read, write and reset. */
-import { fieldsOf } from '#broker/base/objects'
-import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
-import { KafkaError } from '#broker/protocol/kafka-error'
-import { HttpError } from '#broker/system/http/http-error'
-import { jsonReply } from '#broker/system/http/http-reply'
-import type { HttpRoute } from '#broker/system/http/http-routes'
+import { fieldsOf } from '#broker/base'
+import { getJsonProperty, parseJsonNode } from '#broker/data'
+import { KafkaError } from '#broker/protocol'
+import { HttpError, type HttpRoute, jsonReply } from '#broker/system'
 import type { TestActions } from './test-actions.ts'
 
 /** A timeout is not 408, which clients repeat by themselves. */

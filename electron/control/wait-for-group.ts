@@ -1,9 +1,9 @@
 /** The waits for a group. docs/reference/test-kits.md says what is true when each returns. */
 import { isDeepStrictEqual } from 'node:util'
-import { partitionKey } from '#broker/base/partition-key'
-import type { ClusterMetadata, GroupDescription } from '#broker/client/library'
-import { plural } from '#broker/data/text/format-number'
-import type { WaitOptions } from '#broker/launch/test-control'
+import { partitionKey } from '#broker/base'
+import type { ClusterMetadata, GroupDescription } from '#broker/client'
+import { plural } from '#broker/data'
+import type { WaitOptions } from '#broker/launch'
 import { AppError } from '#contract/errors'
 import {
   describeGroup,

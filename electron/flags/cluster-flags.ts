@@ -1,25 +1,22 @@
 /** Turns the flags of `loupe cluster` into settings, and checks their combinations. */
+
+import type { ConnectOptions } from '#broker/ecosystem/connect/index'
+import type { KsqlOptions } from '#broker/ecosystem/ksql/index'
+import type { RestProxyOptions } from '#broker/ecosystem/rest-proxy/index'
 import {
   type AdditionalListener,
   type ClusterProtocol,
-  type ConnectOptions,
   type ContainerOptions,
   checkConfigs,
-  type Isolation,
-  KAFKA_RELEASES,
-  KafkaError,
-  type KafkaRelease,
-  type KsqlOptions,
-  NEWEST_RELEASE,
-  parseRelease,
   planListeners,
-  type RestProxyOptions,
-  SECURITY_PROTOCOLS,
   type TimerProfile,
-} from '#broker'
+} from '#broker/launch'
+import { KAFKA_RELEASES, type KafkaRelease, NEWEST_RELEASE, parseRelease } from '#broker/model'
+import { KafkaError } from '#broker/protocol'
+import { type Isolation, SECURITY_PROTOCOLS } from '#broker/server'
 import type { FlagValues } from '../cli/flags.ts'
-import type { ServerSettings } from '../engines/config-files/server-resources.ts'
-import type { DeploymentSource } from '../engines/project/read-deployment.ts'
+import type { ServerSettings } from '../engines/config-files/index.ts'
+import type { DeploymentSource } from '../engines/project/index.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
 import { CLUSTER_PROGRAM } from './cluster-program.ts'
 import { type ConnectFlags, toConnectOptions } from './connect-flags.ts'

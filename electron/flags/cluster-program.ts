@@ -1,6 +1,9 @@
 /** The flags and the help of `loupe cluster` and `npm run cluster`. */
-import { CLUSTER_PROTOCOLS, ISOLATIONS, KAFKA_RELEASES, NEWEST_RELEASE, TIMER_PROFILES } from '#broker'
+
 import { DIALECTS } from '#broker/ecosystem/rest-proxy/index'
+import { CLUSTER_PROTOCOLS, TIMER_PROFILES } from '#broker/launch'
+import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/model'
+import { ISOLATIONS } from '#broker/server'
 import { choiceFlag, integerFlag, listFlag, pairsFlag, switchFlag, textFlag } from '../cli/flags.ts'
 
 const PORTS = { min: 0, max: 65_535, placeholder: 'PORT' }

@@ -1,7 +1,7 @@
 /** The options of Kafka Connect that the app, `loupe cluster` and `loupe connect` share. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { ConnectOptions } from '#broker'
+import type { ConnectOptions } from '#broker/ecosystem/connect/index'
 import type { ConnectionId } from '#contract/values'
 import type { SecretStore } from '../store/secret-store.ts'
 import { UsageError } from './options.ts'

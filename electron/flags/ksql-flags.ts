@@ -1,7 +1,7 @@
 /** The options of streaming SQL that the app, `loupe cluster` and `loupe ksql` share. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { KsqlOptions } from '#broker'
+import type { KsqlOptions } from '#broker/ecosystem/ksql/index'
 import { UsageError } from './options.ts'
 
 /** Without a folder, functions are read from `ksql/functions` in the data directory. @throws UsageError for a missing folder. */

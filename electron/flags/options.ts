@@ -1,6 +1,6 @@
 /** The errors of a command line, and the values that several programs take. */
 import path from 'node:path'
-import { asSentence } from '#broker/data/text/sentence'
+import { asSentence } from '#broker/data'
 
 /** Exit code for an invalid command line. */
 export const USAGE_EXIT_CODE = 2

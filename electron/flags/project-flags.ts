@@ -1,7 +1,7 @@
 /** Decides from the flags of `loupe cluster` whether it can mean the cluster of a project. */
 import { createHash } from 'node:crypto'
 import type { FlagValues } from '../cli/flags.ts'
-import type { DeploymentSource } from '../engines/project/read-deployment.ts'
+import type { DeploymentSource } from '../engines/project/index.ts'
 import type { CLUSTER_PROGRAM } from './cluster-program.ts'
 import { UsageError } from './options.ts'
 

@@ -3,7 +3,7 @@
  * that any program of the user can read. Such a program therefore cannot call the methods that reveal a secret, send it
  * to another server, or loosen a protection.
  */
-import type { Logger } from '#broker/base/logger'
+import type { Logger } from '#broker/base'
 import { type AppServices, contract } from '#contract'
 import { ConnectionProfile } from '#contract/app/connections'
 import { AppError } from '#contract/errors'

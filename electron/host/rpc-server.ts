@@ -4,7 +4,7 @@
  */
 
 import { randomUUID } from 'node:crypto'
-import { describeError, type Logger } from '#broker/base/logger'
+import { describeError, type Logger } from '#broker/base'
 import type { Contract, Implements, MethodDefinition } from '#contract/define'
 import { ClientMessage, type HostMessage, MAX_CALLS_IN_FLIGHT, type Transport } from '#contract/envelope'
 import { AppError, type WireError } from '#contract/errors'

@@ -1,6 +1,6 @@
 /** The WebSocket of the HTTP host: the transport of both ends, and the client that commands use. */
 import { type RawData, WebSocket } from 'ws'
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import type { Transport } from '#contract/envelope'
 import { AppError } from '#contract/errors'
 

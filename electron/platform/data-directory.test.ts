@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { DataDirectoryError, lockDirectory } from '#broker'
+import { DataDirectoryError, lockDirectory } from '#broker/system'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { lockDataDirectory, resolveClusterDirectory } from './data-directory.ts'
 

@@ -5,7 +5,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { lockDirectory } from '#broker/system/files/directory-lock'
+import { lockDirectory } from '#broker/system'
 
 const LOCK_FILE = 'loupe.lock'
 

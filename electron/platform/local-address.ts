@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import { replaceFileSync } from '#broker/system/files/replace-file'
+import { replaceFileSync } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { PortOwner } from '#contract/kafka/local-cluster'
 

@@ -4,9 +4,8 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { createLogger, type Logger, type LogRecord } from '#broker/base/logger'
-import { MIB } from '#broker/base/units'
-import { renameSync } from '#broker/system/files/held-files'
+import { createLogger, type Logger, type LogRecord, MIB } from '#broker/base'
+import { renameSync } from '#broker/system'
 
 /** When the log file reaches this size, it is renamed to `loupe.log.1`. This overwrites the previous `loupe.log.1`. */
 const MAX_LOG_BYTES = 5 * MIB

@@ -1,5 +1,5 @@
-import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
-import type { WorkerEntry } from '#broker/system/threads/worker-entries'
+import { HOUR_MS, MINUTE_MS } from '#broker/base'
+import type { WorkerEntry } from '#broker/system'
 
 /** The worker threads of the app's services. */
 export const APP_WORKERS = {

@@ -1,4 +1,4 @@
-import { silentLogger } from '#broker/base/logger'
+import { silentLogger } from '#broker/base'
 import type { Contract, Implements } from '#contract/define'
 import { createMessagePortTransport, type PortLike } from '../host/message-port-transport.ts'
 import { serveTransport } from '../host/rpc-server.ts'

@@ -1,5 +1,5 @@
-import { asSentence } from '#broker/data/text/sentence'
-import type { ServiceError, ServiceFailure } from '#broker/system/http/service-error'
+import { asSentence } from '#broker/data'
+import type { ServiceError, ServiceFailure } from '#broker/system'
 import { AppError, type AppErrorCode } from '#contract/errors'
 
 export const ERROR_CODE_BY_FAILURE: Readonly<Record<ServiceFailure, AppErrorCode>> = {

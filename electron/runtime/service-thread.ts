@@ -1,11 +1,8 @@
 /** Runs services in a worker thread. The thread starts on the first call, and ends when idle. The next call starts it again. */
 
 import { randomUUID } from 'node:crypto'
-import { describeError, type Logger } from '#broker/base/logger'
-import { MINUTE_MS } from '#broker/base/units'
-import { isOutOfMemory } from '#broker/system/threads/launch'
-import { type RunningWorker, startWorker } from '#broker/system/threads/start-worker'
-import type { WorkerEntry } from '#broker/system/threads/worker-entries'
+import { describeError, type Logger, MINUTE_MS } from '#broker/base'
+import { isOutOfMemory, type RunningWorker, startWorker, type WorkerEntry } from '#broker/system'
 import { type ClientHandle, createClient } from '#contract/client'
 import type { CallContext, CallOptions, Client, Contract } from '#contract/define'
 import { AppError } from '#contract/errors'

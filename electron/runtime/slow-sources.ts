@@ -3,9 +3,8 @@
  * read only when a page asks for it.
  */
 
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { asSentence } from '#broker/data/text/sentence'
+import { type Clock, describeError } from '#broker/base'
+import { asSentence } from '#broker/data'
 import { type Caveat, toFailureCaveat, type WithCaveats } from '#contract/caveat'
 
 /** How long a call waits for a source. The read continues, and a later call gets its answer. */

@@ -1,7 +1,9 @@
 /** What `loupe cluster` prints. */
-import { type ClusterServices, containerAddressesOf, type LocalCluster, STALL_MESSAGES } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { NAMED_LIKE_CA } from '#broker/model/fixed-phrases'
+
+import { describeError } from '#broker/base'
+import { type ClusterServices, containerAddressesOf } from '#broker/launch'
+import { NAMED_LIKE_CA } from '#broker/model'
+import { type LocalCluster, STALL_MESSAGES } from '#broker/server'
 import type { ControlServer } from '../control/control-port.ts'
 
 export function printProblems(error: unknown): void {

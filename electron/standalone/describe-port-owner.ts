@@ -1,6 +1,6 @@
 /** The ports of `loupe cluster` beside those of the app's clusters and of projects. */
-import { silentLogger } from '#broker/base/logger'
-import type { DeploymentAccess } from '#broker/launch/deployment'
+import { silentLogger } from '#broker/base'
+import type { DeploymentAccess } from '#broker/launch'
 import type { PortClash } from '#contract/kafka/local-cluster'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import type { ClusterSettings } from '../flags/cluster-flags.ts'

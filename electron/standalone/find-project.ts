@@ -1,8 +1,7 @@
 /** Finds the project that `loupe cluster` means. A start outside a project loads neither the stores nor the readers. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { silentLogger } from '#broker/base/logger'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf, silentLogger } from '#broker/base'
 import type { Project } from '#contract/kafka/local-cluster'
 import { UsageError } from '../flags/options.ts'
 import type { ProjectRequest } from '../flags/project-flags.ts'

@@ -1,8 +1,8 @@
 /** A second `loupe cluster` for a project whose cluster already runs. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { systemRuntime } from '#broker'
-import { waitUntil } from '#broker/base/wait-until'
+import { waitUntil } from '#broker/base'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { formatShellCommand } from '#logic/shell/shell-command'

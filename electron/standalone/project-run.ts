@@ -1,13 +1,12 @@
 /** Applies the flags of `loupe cluster` to the cluster of a project, at its first start and at each restart. */
-import { exposureWarnings, printServiceError } from '#broker'
-import { assert } from '#broker/base/assert'
-import { bootstrapOf } from '#broker/launch/deployment'
-import { SERVICE_NAMES } from '#broker/launch/start-services'
+
+import { assert } from '#broker/base'
+import { bootstrapOf, exposureWarnings, printServiceError, SERVICE_NAMES } from '#broker/launch'
 import { AppError } from '#contract/errors'
 import { type ControlServer, openControlPort } from '../control/control-port.ts'
 import { type OpenTestControl, openTestControl } from '../control/open-test-control.ts'
 import { createTestRoutes } from '../control/test-routes.ts'
-import { formatReport } from '../engines/project/finish-deployment.ts'
+import { formatReport } from '../engines/project/index.ts'
 import { type ClusterSettings, evenQuorumHint } from '../flags/cluster-flags.ts'
 import { toConnectOptions } from '../flags/connect-flags.ts'
 import type { ProjectRequest } from '../flags/project-flags.ts'

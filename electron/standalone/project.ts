@@ -2,14 +2,18 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import type { LocalCluster } from '#broker'
+import type { LocalCluster } from '#broker/server'
 import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { applySteps } from '../cli/changes/apply-steps.ts'
 import { fillSecrets, savePasswords } from '../cli/changes/fill-secrets.ts'
-import { listConfigFiles, readDiskFiles } from '../engines/config-files/disk-files.ts'
-import { ConfigFiles } from '../engines/config-files/read-files.ts'
-import { readServerSettings, type ServerSettings } from '../engines/config-files/server-resources.ts'
+import {
+  ConfigFiles,
+  listConfigFiles,
+  readDiskFiles,
+  readServerSettings,
+  type ServerSettings,
+} from '../engines/config-files/index.ts'
 import { attachServices, type ServiceUrls } from '../wiring/attach-services.ts'
 
 type ServiceName = 'schemaRegistry' | 'connect' | 'ksql'

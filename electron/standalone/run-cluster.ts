@@ -6,29 +6,27 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { describeError } from '#broker/base'
 import {
+  bootstrapOf,
   type ClusterServices,
   createClientRuntime,
-  DataDirectoryError,
-  describeLeftOutBrokers,
+  type DeploymentReport,
   exposureWarnings,
   internalAccessOf,
-  type LocalCluster,
   labOf,
-  NodeStartError,
   openLocalCluster,
   printServiceError,
+  SERVICE_NAMES,
   startServices,
-} from '#broker'
-import { describeError } from '#broker/base/logger'
-import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
-import { SERVICE_NAMES } from '#broker/launch/start-services'
-import { isPortInUse } from '#broker/system/ports/claim-port'
+} from '#broker/launch'
+import { describeLeftOutBrokers, type LocalCluster, NodeStartError } from '#broker/server'
+import { DataDirectoryError, isPortInUse } from '#broker/system'
 import type { Demo } from '../../resources/demo/demo.ts'
 import { type ControlServer, openControlPort, openLabPort } from '../control/control-port.ts'
 import { type OpenTestControl, openTestControl } from '../control/open-test-control.ts'
 import { createTestRoutes } from '../control/test-routes.ts'
-import type { Deployment } from '../engines/project/read-deployment.ts'
+import type { Deployment } from '../engines/project/index.ts'
 import { type ClusterSettings, evenQuorumHint, parseClusterFlags } from '../flags/cluster-flags.ts'
 import { formatUsageError, USAGE_EXIT_CODE, UsageError } from '../flags/options.ts'
 import { lockDataDirectory, resolveClusterDirectory } from '../platform/data-directory.ts'

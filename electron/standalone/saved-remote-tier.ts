@@ -6,10 +6,8 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { DataDirectoryError } from '#broker'
-import { silentLogger } from '#broker/base/logger'
-import { REMOTE_STORAGE_FOLDER } from '#broker/base/object-store'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf, REMOTE_STORAGE_FOLDER, silentLogger } from '#broker/base'
+import { DataDirectoryError } from '#broker/system'
 import type { RemoteTier } from '#contract/types/remote-tier'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'
 import { STORE_CONFIGS, toRemoteTierConfigs } from '../services/local-cluster/remote-tier-configs.ts'

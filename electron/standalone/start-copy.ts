@@ -1,9 +1,9 @@
 /** The `.loupe` file with which a cluster starts: `loupe cluster --from`, and the library's option `from`. */
-import type { LocalCluster } from '#broker'
-import { loadCopy, restoreCopy } from '#broker/launch/load-copy'
-import { openCopyFile } from '#broker/server/loupe-file/copy-file'
+
+import { loadCopy, restoreCopy } from '#broker/launch'
+import { type LocalCluster, openCopyFile } from '#broker/server'
 import { describeCopy } from '#logic/copies/describe-copy'
-import { summarizeCopy } from '../engines/cluster/view/summarize-copy.ts'
+import { summarizeCopy } from '../engines/cluster/index.ts'
 
 export type StartCopy = Awaited<ReturnType<typeof openStartCopy>>
 

@@ -1,6 +1,7 @@
 /** The files with which `loupe cluster` and the library start a cluster. Their readers load only if there are any. */
-import type { ClusterServices, LocalCluster } from '#broker'
-import type { DeploymentSource } from '../engines/project/read-deployment.ts'
+import type { ClusterServices } from '#broker/launch'
+import type { LocalCluster } from '#broker/server'
+import type { DeploymentSource } from '../engines/project/index.ts'
 
 /** `defaults` are the settings of the files, over which the user's options win. @throws AppError. */
 export async function openStartFiles({

@@ -1,7 +1,8 @@
 /** The services with which `loupe cluster` lets the app and commands control the cluster of a project. */
 import { once } from 'node:events'
-import { internalAccessOf, systemRuntime } from '#broker'
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
+import { internalAccessOf } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import type { Implements } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { createLocalClusterService } from '../services/local-cluster/local-cluster-service.ts'

@@ -1,7 +1,7 @@
 /** What a local cluster remembers of its last run, in `state.json`. It is no part of a snapshot. */
 import path from 'node:path'
 import { z } from 'zod'
-import type { Logger } from '#broker/base/logger'
+import type { Logger } from '#broker/base'
 import { JsonStore } from './json-store.ts'
 
 const ClusterState = z.object({

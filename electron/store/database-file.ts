@@ -7,8 +7,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type * as DuckDB from '@duckdb/node-api'
-import { describeError, type Logger } from '#broker/base/logger'
-import { renameSync } from '#broker/system/files/held-files'
+import { describeError, type Logger } from '#broker/base'
+import { renameSync } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { setAside } from './set-aside.ts'
 

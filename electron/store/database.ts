@@ -10,8 +10,8 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type * as DuckDB from '@duckdb/node-api'
 import pLimit from 'p-limit'
-import { describeError, type Logger } from '#broker/base/logger'
-import { Listeners } from '#broker/model/listeners'
+import { describeError, type Logger } from '#broker/base'
+import { Listeners } from '#broker/model'
 import { AppError } from '#contract/errors'
 import {
   isDiskFull,

@@ -5,8 +5,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import type { Logger } from '#broker/base/logger'
-import { replaceFileSync } from '#broker/system/files/replace-file'
+import type { Logger } from '#broker/base'
+import { replaceFileSync } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { setAside } from './set-aside.ts'
 

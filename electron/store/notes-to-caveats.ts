@@ -1,4 +1,4 @@
-import { isObject } from '#broker/base/objects'
+import { isObject } from '#broker/base'
 import { approximate } from '#contract/caveat'
 
 /** A migration for the files of version 0.4.0, which have lists of sentences under `notes` or `rangeNotes`. */

@@ -4,7 +4,7 @@
  */
 import path from 'node:path'
 import { z } from 'zod'
-import type { Logger } from '#broker/base/logger'
+import type { Logger } from '#broker/base'
 import { ConnectionProfile } from '#contract/app/connections'
 import type { ConnectionId } from '#contract/values'
 import { JsonStore } from './json-store.ts'

@@ -4,8 +4,8 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { describeError, type Logger } from '#broker/base/logger'
-import { renameSync } from '#broker/system/files/held-files'
+import { describeError, type Logger } from '#broker/base'
+import { renameSync } from '#broker/system'
 import type { SetAsideFile } from '#contract/app/system'
 
 /** Matches `NAME.unreadable-NUMBER`. */

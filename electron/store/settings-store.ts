@@ -1,9 +1,8 @@
 /** Stores the user's settings on disk. */
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import type { Logger } from '#broker/base/logger'
-import { fieldsOf } from '#broker/base/objects'
-import { Listeners } from '#broker/model/listeners'
+import { fieldsOf, type Logger } from '#broker/base'
+import { Listeners } from '#broker/model'
 import { DEFAULT_SETTINGS, Settings } from '#contract/app/settings'
 import {
   ADDED_FIELD_RULES,

@@ -1,8 +1,8 @@
 /** Stores the staged changes of each connection on disk. */
 import path from 'node:path'
 import { z } from 'zod'
-import type { Logger } from '#broker/base/logger'
-import { Listeners } from '#broker/model/listeners'
+import type { Logger } from '#broker/base'
+import { Listeners } from '#broker/model'
 import { ClusterChange } from '#contract/kafka/changes'
 import type { ConnectionId } from '#contract/values'
 import { JsonStore } from './json-store.ts'

@@ -1,6 +1,7 @@
 /** Lets tests change a cluster the way the UI does. */
-import { systemRuntime } from '#broker'
+
 import { silentLogger } from '#broker/base/logger'
+import { systemRuntime } from '#broker/system'
 import type { AppServices } from '#contract'
 import type { ConnectionId } from '#contract/values'
 import { requireDone } from '#logic/changes/single-change'

@@ -3,9 +3,10 @@
  * as Kafka does, over a link with a latency and a speed, in virtual time.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { type FetchedPartition, type KafkaClient, KafkaError } from '#broker'
 import { delay, ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
+import type { FetchedPartition, KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import type { ClusterAccess, ClusterAddress } from '../engines/cluster/view/cluster-access.ts'
 import { createMessagesService } from '../services/messages/messages-service.ts'

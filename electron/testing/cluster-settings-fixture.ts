@@ -1,5 +1,5 @@
 /** The settings of a local cluster on free ports, kept in memory. */
-import { NEWEST_RELEASE } from '#broker'
+import { NEWEST_RELEASE } from '#broker/model'
 import type { LocalClusterSettings } from '#contract/kafka/local-cluster'
 import { DEFAULT_REMOTE_TIER } from '#contract/types/remote-tier'
 

@@ -1,6 +1,8 @@
 /** Helpers that create the connections service and save connections, for tests with a real cluster. */
-import { NEWEST_RELEASE, systemRuntime } from '#broker'
+
 import { silentLogger } from '#broker/base/logger'
+import { NEWEST_RELEASE } from '#broker/model'
+import { systemRuntime } from '#broker/system'
 import { type GuardMode, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { RecordActivity } from '../engines/cluster/view/cluster-access.ts'

@@ -1,8 +1,9 @@
 /** A fixture for tests and benchmarks of copies. It starts the app's services and connects them to real clusters. */
 
-import { KafkaClient, pollRanges, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { KafkaClient, pollRanges } from '#broker/client'
 import type { KafkaRecord } from '#broker/protocol/record'
+import { systemRuntime } from '#broker/system'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import type { GuardMode } from '#contract/app/connections'
 import { listMessages } from '#contract/caveat'

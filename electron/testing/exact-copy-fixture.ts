@@ -1,8 +1,8 @@
 /** Fills a source with all that makes a log hard to copy, and reads two clusters with kcat to compare them. */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import type { KafkaClient } from '#broker'
 import type { Random } from '#broker/base/random'
+import type { KafkaClient } from '#broker/client'
 import { throwFirstError } from '#broker/client/failures'
 import { COMPRESSION_NAMES } from '#broker/protocol/compression/codec'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'

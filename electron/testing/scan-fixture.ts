@@ -1,5 +1,5 @@
 /** A fake Kafka client for scan tests. It serves real record batches from simulated partitions. */
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import type { ScanInput } from '#contract/kafka/messages'
 import type { ScanOptions } from '../engines/read/scan/scan.ts'

@@ -1,5 +1,6 @@
 /** A client of one topic whose batches a function creates, so that a search can be tried on any size without storing it. */
-import { type FetchedPartition, type KafkaClient, KafkaError } from '#broker'
+import type { FetchedPartition, KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import type { RecordInput } from '#broker/protocol/record'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 

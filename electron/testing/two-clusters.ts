@@ -1,7 +1,7 @@
 /** Two real clusters with schema registries, and an app that copies from the shop to the laptop. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { BatchRecord, KafkaClient } from '#broker'
+import type { BatchRecord, KafkaClient } from '#broker/client'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { createTestClient, openCopyFixture, readPartitions, wholeTopic } from './copy-fixture.ts'

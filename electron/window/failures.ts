@@ -1,7 +1,7 @@
 /** What the user is offered after a crash, a hang or an uncaught error. */
 import fs from 'node:fs/promises'
 import { app, type BrowserWindow, dialog } from 'electron'
-import { describeError, type Logger } from '#broker/base/logger'
+import { describeError, type Logger } from '#broker/base'
 import { createSupportFile, type SupportSource } from '../services/system/support-file.ts'
 
 /** An error in a timer would otherwise open a dialog again and again. Later errors are only logged. */

@@ -1,6 +1,6 @@
 /** The menu bar. An item that acts on the UI sends it the keyboard shortcut, so that both do the same. */
 import { dialog, Menu, type MenuItemConstructorOptions, shell } from 'electron'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { installCommand } from '../platform/own-command.ts'
 
 /** `preload.ts` listens on this channel. */

@@ -3,7 +3,7 @@
  * here until the UI takes it, because the window can be closed or still loading.
  */
 import { app } from 'electron'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf } from '#broker/base'
 import type { OpenRequest } from '#contract/app/system'
 import { MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { toOpenRequest } from '../flags/app-flags.ts'

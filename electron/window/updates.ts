@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { app, BrowserWindow, dialog } from 'electron'
 import type { AppUpdater } from 'electron-updater'
-import { describeError, type Logger } from '#broker/base/logger'
+import { describeError, type Logger } from '#broker/base'
 
 /** Lets the window and the local cluster start first. */
 const FIRST_CHECK_DELAY_MS = 5_000

@@ -1,6 +1,5 @@
-import type { LocalCluster } from '#broker'
-import { setLabAuditor } from '#broker/launch/cluster-lab'
-import { labOf } from '#broker/launch/labs'
+import { labOf, setLabAuditor } from '#broker/launch'
+import type { LocalCluster } from '#broker/server'
 import type { ServiceUrls } from './attach-services.ts'
 
 /** Lets "Does it survive?" audit a cluster that runs without the app. The services load when a run needs them. */

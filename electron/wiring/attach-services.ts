@@ -1,7 +1,8 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import type { LocalCluster, RunningCluster } from '#broker'
+import type { RunningCluster } from '#broker/launch'
+import type { LocalCluster } from '#broker/server'
 import { startOwnServices } from '../cli/connection/own-services.ts'
 import { toLocalSettings } from '../cli/connection/select-connection.ts'
 

@@ -1,7 +1,7 @@
 /** The composition root of a command. Loading all services would take longer than most commands run. */
-import { systemRuntime } from '#broker'
-import { assert } from '#broker/base/assert'
-import { DisposableStack } from '#broker/base/disposable'
+
+import { assert, DisposableStack } from '#broker/base'
+import { systemRuntime } from '#broker/system'
 import type { AppServices } from '#contract'
 import { guardServices } from './guard-services.ts'
 import { mapMethods } from './map-methods.ts'

@@ -1,7 +1,7 @@
 /** The composition root of the app: creates all services and passes each service its dependencies. */
-import { systemRuntime, trimHeapWhenCalm } from '#broker'
-import { DisposableStack } from '#broker/base/disposable'
-import { describeError } from '#broker/base/logger'
+
+import { DisposableStack, describeError } from '#broker/base'
+import { systemRuntime, trimHeapWhenCalm } from '#broker/system'
 import type { AppServices } from '#contract'
 import type { Settings } from '#contract/app/settings'
 import { openCommandHost } from '../host/command-host.ts'

@@ -1,8 +1,7 @@
 /** Creates the service of exact copies, which joins a source, a worker thread and the local clusters. */
-import type { DisposableStack } from '#broker/base/disposable'
-import type { Logger } from '#broker/base/logger'
+import type { DisposableStack, Logger } from '#broker/base'
 import type { AppServices } from '#contract'
-import { exactContract } from '../engines/copy/exact/exact-copy-contract.ts'
+import { exactContract } from '../engines/copy/index.ts'
 import { APP_WORKERS } from '../runtime/app-workers.ts'
 import { ServiceThread } from '../runtime/service-thread.ts'
 import type { Connections } from '../services/connections/connections-service.ts'

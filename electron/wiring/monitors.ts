@@ -1,11 +1,9 @@
 /** The part of the composition root that watches clusters: samples, health and the map. */
 
-import type { Clock } from '#broker/base/clock'
-import type { DisposableStack } from '#broker/base/disposable'
-import type { Logger } from '#broker/base/logger'
+import type { Clock, DisposableStack, Logger } from '#broker/base'
 import type { AppServices } from '#contract'
 import { type ConnectionId, isLocalId } from '#contract/values'
-import { Demand } from '../engines/cluster/view/demand.ts'
+import { Demand } from '../engines/cluster/index.ts'
 import type { Platform } from '../platform/platform.ts'
 import type { BalancerService } from '../services/balancer/balancer-service.ts'
 import { ClusterWatches } from '../services/brokers/cluster-watches.ts'

@@ -1,21 +1,14 @@
 /** The first step of the composition root: the stores, the local clusters and the connections. */
 
 import path from 'node:path'
-import {
-  createClientRuntime,
-  type internalAccessOf,
-  type LocalCluster,
-  type PortChange,
-  systemRuntime,
-} from '#broker'
-import type { Clock } from '#broker/base/clock'
-import type { DisposableStack } from '#broker/base/disposable'
-import { describeError, type Logger } from '#broker/base/logger'
-import { MIB } from '#broker/base/units'
+import { type Clock, type DisposableStack, describeError, type Logger, MIB } from '#broker/base'
+import { createClientRuntime, type internalAccessOf } from '#broker/launch'
+import type { LocalCluster, PortChange } from '#broker/server'
+import { systemRuntime } from '#broker/system'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { startDemo } from '../../resources/demo/demo.ts'
 import type { removeDemo } from '../../resources/demo/remove-demo.ts'
-import { KeptBatches } from '../engines/cluster/fetching/kept-batches.ts'
+import { KeptBatches } from '../engines/cluster/index.ts'
 import { toAppConnectOptions } from '../flags/connect-flags.ts'
 import { toKsqlOptions } from '../flags/ksql-flags.ts'
 import { resolveClusterDirectory } from '../platform/data-directory.ts'

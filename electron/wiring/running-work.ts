@@ -1,6 +1,6 @@
 /** Lists what stops with the app. The demo does not count, and neither does a cluster that nobody uses. */
 import { once } from 'node:events'
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import type { AppServices } from '#contract'
 import type { ConnectionId } from '#contract/values'
 import { DEMO_CONNECTORS, DEMO_TABLE, isDemoClient } from '#logic/demo-shop'

@@ -4,9 +4,7 @@
  */
 
 import os from 'node:os'
-import type { Clock } from '#broker/base/clock'
-import { fieldsOf } from '#broker/base/objects'
-import { raceAbort } from '#broker/base/race-abort'
+import { type Clock, fieldsOf, raceAbort } from '#broker/base'
 import { contract } from '#contract'
 import type { MethodDefinition } from '#contract/define'
 import type { LocalClusters } from '../services/local-cluster/local-clusters.ts'

@@ -1,5 +1,5 @@
 import { type QueryCache, QueryClient } from '@tanstack/react-query'
-import { backoffMs } from '#broker/base/backoff'
+import { backoffMs } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { paceInterval, readsWholeCluster } from '../bridge/query-pace.ts'
 

@@ -3,7 +3,7 @@
  * succeeds, the store keeps the closed client, so that pages continue to show their data.
  */
 
-import { backoffMs } from '#broker/base/backoff'
+import { backoffMs } from '#broker/base'
 import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'
 import type { Transport } from '#contract/envelope'

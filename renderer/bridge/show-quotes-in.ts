@@ -1,4 +1,4 @@
-import { SENTENCE_FIELD, showQuotes } from '#broker/data/text/quoted-text'
+import { SENTENCE_FIELD, showQuotes } from '#broker/data'
 import type { Transport } from '#contract/envelope'
 
 const MAX_DEPTH = 16

@@ -1,6 +1,6 @@
 /** Synchronizes the stored UI state (`lib/local-store.ts`) with the back end. */
 import { useEffect, useState } from 'react'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import { connectStorage, receiveStored } from '../lib/local-store.ts'

@@ -3,7 +3,7 @@
  * once per frame. While the document is hidden, the UI reads no items. Flow control then pauses the sender.
  */
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { backoffMs } from '#broker/base/backoff'
+import { backoffMs } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { wait } from '../lib/wait.ts'
 

@@ -3,7 +3,7 @@
  * WebSocket subprotocol.
  */
 
-import { tryParseJson } from '#broker/base/objects'
+import { tryParseJson } from '#broker/base'
 import type { Transport } from '#contract/envelope'
 import { AppError } from '#contract/errors'
 

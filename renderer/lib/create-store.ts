@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import { Listeners } from '#broker/model/listeners'
+import { Listeners } from '#broker/model'
 
 /** A shared value that components can subscribe to. */
 export interface Store<T> {

@@ -1,5 +1,5 @@
-import { DAY_MS, MINUTE_MS } from '#broker/base/units'
-import { type DisplayZone, openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
+import { DAY_MS, MINUTE_MS } from '#broker/base'
+import { type DisplayZone, openDisplayZone, toInstantMs } from '#broker/data'
 
 /** `local`, `utc`, or a name such as `Asia/Kolkata`. */
 export type TimeZone = string

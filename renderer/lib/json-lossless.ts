@@ -2,8 +2,7 @@
  * Parses and formats JSON without changing values: `12345678901234567890` and `1.0` keep their source text. Key order
  * and duplicate keys are preserved. Numbers are never parsed with JSON.parse.
  */
-import { type JsonNode, parseJsonNode, positionAt } from '#broker/data/json/json-node'
-import { PayloadError } from '#broker/data/payload-error'
+import { type JsonNode, PayloadError, parseJsonNode, positionAt } from '#broker/data'
 
 export type { JsonNode }
 

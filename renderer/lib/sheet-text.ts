@@ -1,5 +1,5 @@
 /** Writes cells for a spreadsheet, where text must stay text and numbers must keep their digits. */
-import { FORMULA_PATTERN, formatCsvText } from '#broker/data/text/csv-text'
+import { FORMULA_PATTERN, formatCsvText } from '#broker/data'
 
 /** The content of a cell. Null is an empty cell. */
 export type PlainValue = { readonly text: string; readonly isNumber?: boolean } | null

@@ -3,7 +3,7 @@
  * tab, and removed when the tab closes.
  */
 import { useCallback, useRef, useSyncExternalStore } from 'react'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf } from '#broker/base'
 import { readStored, writeStored } from '../lib/local-store.ts'
 import { useCurrentPage } from './navigation.tsx'
 import { onTabClosed } from './tab-store.ts'

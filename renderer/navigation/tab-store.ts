@@ -1,4 +1,4 @@
-import { Listeners } from '#broker/model/listeners'
+import { Listeners } from '#broker/model'
 import { createStore, type Store } from '../lib/create-store.ts'
 import { asText, readStored, writeStored } from '../lib/local-store.ts'
 import type { PageParams, Target } from './routes.ts'

@@ -1,5 +1,6 @@
 /** The applications of the demo shop. Each has its own client, so that the brokers see them apart. */
-import { KafkaClient, type KafkaClientOptions, type Producer, systemRuntime } from '#broker'
+import { KafkaClient, type KafkaClientOptions, type Producer } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { DEMO_CLIENT_IDS } from '#logic/demo-shop'
 
 /** Creates and deletes things. The prefix makes it a part of Loupe on the page Clients. */

@@ -1,12 +1,10 @@
 /** Creates the topics of the demo, and remembers their ids. A topic or subject that the demo did not create is the user's. */
 
 import { z } from 'zod'
-import { type ClusterServices, type KafkaClient, systemRuntime } from '#broker'
-
-import { MIB, MINUTE_MS } from '#broker/base/units'
-import { throwFirstError } from '#broker/client/failures'
-import { RegistryClient } from '#broker/client/registry/registry-client'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
+import { MIB, MINUTE_MS } from '#broker/base'
+import { type KafkaClient, RegistryClient, throwFirstError } from '#broker/client'
+import type { ClusterServices } from '#broker/launch'
+import { type HttpEndpoint, systemRuntime } from '#broker/system'
 import { DEMO_RETENTION_MINUTES } from '#logic/demo-shop'
 import { readDemoFile, updateDemoFile } from './demo-store.ts'
 

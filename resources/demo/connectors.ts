@@ -2,9 +2,7 @@
 
 import path from 'node:path'
 import { z } from 'zod'
-import { systemRuntime } from '#broker'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
-import { ServiceClient } from '#broker/system/http/service-client'
+import { type HttpEndpoint, ServiceClient, systemRuntime } from '#broker/system'
 import { DEMO_CONNECTORS } from '#logic/demo-shop'
 import { claimOutputTopic, limitAge, readClaims, type ServiceContext } from './claim-topics.ts'
 import { updateDemoFile } from './demo-store.ts'

@@ -1,6 +1,9 @@
 /** The consumer groups of the demo: one keeps up, one falls behind and catches up, and one commits each record. */
-import { type Consumer, type KafkaClient, KafkaError, systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
+
+import { delay } from '#broker/base'
+import type { Consumer, KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { DEMO_GROUPS } from '#logic/demo-shop'
 import type { Applications } from './applications.ts'
 

@@ -1,7 +1,7 @@
 /** Remembers what the demo has created. Everything else is the user's. */
 import path from 'node:path'
 import { z } from 'zod'
-import { silentLogger } from '#broker/base/logger'
+import { silentLogger } from '#broker/base'
 import { DemoService } from '#contract/kafka/local-cluster'
 import { JsonStore } from '../../electron/store/json-store.ts'
 

@@ -3,11 +3,8 @@
  * public API of the Kafka client. The retention config of each topic limits the disk usage.
  */
 import { setMaxListeners } from 'node:events'
-import { systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { SeededRandom } from '#broker/base/random'
-import { MINUTE_MS } from '#broker/base/units'
+import { delay, describeError, MINUTE_MS, SeededRandom } from '#broker/base'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { DemoPreview, DemoService } from '#contract/kafka/local-cluster'
 import {

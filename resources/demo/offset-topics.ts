@@ -1,5 +1,5 @@
 /** Compaction skips the active segment, so the demo's commits would pile up for hours in these internal topics. */
-import { DAY_MS } from '#broker/base/units'
+import { DAY_MS } from '#broker/base'
 import { AGE_LIMITS, type ServiceContext } from './claim-topics.ts'
 
 const TOPICS = ['__consumer_offsets', '__transaction_state', 'connect-offsets']

@@ -1,8 +1,6 @@
 /** The streaming query of the demo shop: the approved payments of each minute, by method. */
 import { z } from 'zod'
-import { systemRuntime } from '#broker'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
-import { ServiceClient } from '#broker/system/http/service-client'
+import { type HttpEndpoint, ServiceClient, systemRuntime } from '#broker/system'
 import { DEMO_RETENTION_MINUTES, DEMO_TABLE } from '#logic/demo-shop'
 import { claimOutputTopic, readClaims, type ServiceContext } from './claim-topics.ts'
 import { readDemoFile } from './demo-store.ts'

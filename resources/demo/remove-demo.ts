@@ -1,8 +1,8 @@
 /** Deletes what a stopped demo has created, except what the user has built on. It can run again after a failure. */
 import { z } from 'zod'
-import { type KafkaClient, systemRuntime } from '#broker'
-import { MINUTE_MS } from '#broker/base/units'
-import { RegistryClient } from '#broker/client/registry/registry-client'
+import { MINUTE_MS } from '#broker/base'
+import { type KafkaClient, RegistryClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { DEMO_GROUPS, isDemoClient } from '#logic/demo-shop'
 import { ADMIN_CLIENT_ID, type ClusterAddress, openClient } from './applications.ts'
 import { liftLimits, readClaims, type ServiceContext } from './claim-topics.ts'

@@ -1,8 +1,7 @@
 /** Adds the connectors and the query when they are asked for, keeps the source busy, and limits their disk use. */
-import { systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { SECOND_MS } from '#broker/base/units'
+
+import { delay, describeError, SECOND_MS } from '#broker/base'
+import { systemRuntime } from '#broker/system'
 import type { DemoService } from '#contract/kafka/local-cluster'
 import { limitAge, type ServiceContext } from './claim-topics.ts'
 import { addDemoConnectors } from './connectors.ts'

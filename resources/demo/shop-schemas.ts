@@ -1,11 +1,9 @@
 /** The Avro and Protobuf schemas of the demo shop. Some producers still use the first version of the payment schema. */
 
-import { systemRuntime } from '#broker'
-import { RegistryClient } from '#broker/client/registry/registry-client'
-import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
-import type { SchemaText } from '#broker/data/serde/schema-codec'
-import { withSchemaFrame } from '#broker/protocol/schema-frame'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
+import { RegistryClient } from '#broker/client'
+import { openSchemaCodec, type SchemaText } from '#broker/data/serde'
+import { withSchemaFrame } from '#broker/protocol'
+import { type HttpEndpoint, systemRuntime } from '#broker/system'
 
 const PAYMENT = {
   type: 'record',

@@ -2,7 +2,7 @@
  * Generates the records of a small online shop: clicks, orders and payments. The same seed and start time generate the
  * same records.
  */
-import type { Random } from '#broker/base/random'
+import type { Random } from '#broker/base'
 import type { DemoPreview } from '#contract/kafka/local-cluster'
 import { LARGE_ORDER_CENTS } from '#logic/demo-shop'
 import type { ShopSchemaName } from './shop-schemas.ts'

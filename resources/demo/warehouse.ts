@@ -1,8 +1,7 @@
 /** The files of the demo: a SQLite table that receives deliveries, and the Parquet files of the sink. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { Random } from '#broker/base/random'
-import { MINUTE_MS } from '#broker/base/units'
+import { MINUTE_MS, type Random } from '#broker/base'
 import { DEMO_RETENTION_MINUTES } from '#logic/demo-shop'
 import { PRODUCTS } from './shop.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { KafkaClient } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import type { KafkaClient } from '#broker/client'
 import type { Application } from '#broker/model/applications/application'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { readDemoFile, updateDemoFile } from './demo-store.ts'

@@ -1,7 +1,8 @@
 /** Notices when the user or one of their applications uses a topic of the demo, and leaves it the topics that it writes. */
-import type { KafkaClient } from '#broker'
-import { type Clock, delay } from '#broker/base/clock'
-import type { Application } from '#broker/model/applications/application'
+
+import { type Clock, delay } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import type { Application } from '#broker/model'
 import { isDemoClient } from '#logic/demo-shop'
 import { liftLimits } from './claim-topics.ts'
 import { readDemoFile, updateDemoFile } from './demo-store.ts'

@@ -12,6 +12,7 @@ import packageJson from '../../package.json' with { type: 'json' }
 export interface Import {
   readonly from: string
   readonly to: string
+  readonly isDynamic: boolean
 }
 
 /** Folders with source code. */
@@ -51,7 +52,9 @@ export function parseImports(from: string, text: string): Import[] {
   const code = text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/(^|\s)\/\/.*$/gm, '')
   return [...code.matchAll(IMPORT_PATTERN)].flatMap((match) => {
     const specifier = match[1] ?? match[2] ?? match[3]
-    return specifier === undefined ? [] : [{ from, to: resolveSpecifier(from, specifier) }]
+    return specifier === undefined
+      ? []
+      : [{ from, to: resolveSpecifier(from, specifier), isDynamic: match[3] !== undefined }]
   })
 }
 
@@ -79,7 +82,7 @@ function withExtension(file: string): string {
 }
 
 /** Returns the first import cycle as a list of files, or null if there is no cycle. */
-export function findCycle(edges: readonly Import[]): string[] | null {
+export function findCycle(edges: readonly Pick<Import, 'from' | 'to'>[]): string[] | null {
   const importsByFile = new Map<string, string[]>()
   for (const { from, to } of edges) importsByFile.set(from, [...(importsByFile.get(from) ?? []), to])
   const visitedFiles = new Set<string>()

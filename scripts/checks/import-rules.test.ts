@@ -1,95 +1,12 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { findCycle, parseImports, readImportGraph } from './import-graph.ts'
-import { findViolations, importRules } from './import-rules.ts'
+import { findViolations } from './import-rules.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 
-/** A sample violation for each rule, as a file path and the source text of that file. */
-const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
-  'base-imports-no-folder': ['broker/base/seed.ts', `import type { Reader } from '../wire/reader.ts'`],
-  'base-uses-no-node-module': ['broker/base/seed.ts', `import fs from 'node:fs'`],
-  'contract-imports-only-zod': ['contract/seed.ts', `import type { Clock } from '#broker/protocol/record'`],
-  'renderer-imports-only-contract': ['renderer/app/seed.ts', `import { KafkaClient } from '#broker'`],
-  'renderer-uses-no-node-module': ['renderer/lib/seed.ts', `import path from 'node:path'`],
-  'broker-runs-without-app': ['broker/node/seed.ts', `import { AppError } from '#contract/errors'`],
-  'electron-module-in-few-files': ['electron/services/topics/seed.ts', `import { app } from 'electron'`],
-  'features-are-independent': [
-    'renderer/features/topics/seed.ts',
-    `import { x } from '../groups/queries.ts'`,
-  ],
-  'services-are-independent': [
-    'electron/services/topics/seed.ts',
-    `import { x } from '../groups/groups-service.ts'`,
-  ],
-  'command-decides-nothing': [
-    'electron/cli/commands/seed.ts',
-    `import { x } from '../../services/changes/find-risks.ts'`,
-  ],
-  'shared-imports-no-service': [
-    'electron/services/shared/runtime/seed.ts',
-    `import { x } from '../../groups/groups-service.ts'`,
-  ],
-  'ecosystem-uses-the-cluster-as-a-client': [
-    'broker/ecosystem/registry/seed.ts',
-    `import { x } from '../../log/partition-log.ts'`,
-  ],
-  'ecosystem-parts-are-independent': [
-    'broker/ecosystem/connect/seed.ts',
-    `import { x } from '../registry/registry.ts'`,
-  ],
-  'threads-start-the-parts': [
-    'broker/ecosystem/connect/seed.ts',
-    `import { x } from '../threads/run-service.ts'`,
-  ],
-  'app-uses-one-file-of-each-part': [
-    'electron/seed.ts',
-    `import { x } from '#broker/ecosystem/ksql/language/tokens'`,
-  ],
-  'registry-client-is-shared': [
-    'broker/registry-client/seed.ts',
-    `import { x } from '../ecosystem/registry/registry.ts'`,
-  ],
-  'client-is-independent-of-broker': [
-    'broker/client/seed.ts',
-    `import { x } from '../controller/controller.ts'`,
-  ],
-  'wire-has-no-io': ['broker/wire/seed.ts', `import net from 'node:net'`],
-  'serde-has-no-io': ['broker/serde/seed.ts', `import { x } from '../client/kafka-client.ts'`],
-  'metrics-imports-only-base': [
-    'broker/metrics/seed.ts',
-    `import { KafkaError } from '../wire/kafka-error.ts'`,
-  ],
-  'http-imports-only-base': ['broker/http/seed.ts', `import { KafkaError } from '../wire/kafka-error.ts'`],
-  'raft-has-no-io': ['broker/raft/seed.ts', `import { performance } from 'node:perf_hooks'`],
-  'engine-uses-runtime': ['broker/log/seed.ts', `import fs from 'node:fs'`],
-  'metadata-below-the-engine': ['broker/metadata/seed.ts', `import { x } from '../controller/controller.ts'`],
-  'brokers-do-not-import-the-controller': [
-    'broker/replication/seed.ts',
-    `import { x } from '../controller/controller.ts'`,
-  ],
-  'security-decides-without-state': [
-    'broker/security/seed.ts',
-    `import { x } from '../metadata/cluster-image.ts'`,
-  ],
-  'coordinator-is-generic': ['broker/coordinator/seed.ts', `import { x } from '../group/records.ts'`],
-  'services-are-passed-in': ['broker/handlers/seed.ts', `import { x } from '../node/broker-node.ts'`],
-  'supervisor-uses-messages': ['broker/cluster/seed.ts', `import { x } from '../node/broker-node.ts'`],
-  'ui-is-independent-of-kafka': [
-    'renderer/ui/seed.tsx',
-    `import type { TopicSummary } from '#contract/kafka/topics'`,
-  ],
-  'navigation-below-domain': [
-    'renderer/navigation/seed.ts',
-    `import { useConnectionId } from '../domain/connection-context.tsx'`,
-  ],
-  'domain-below-features': ['renderer/domain/seed.ts', `import { x } from '../features/groups/columns.tsx'`],
-  'app-imports-features': [
-    'renderer/features/topics/seed.ts',
-    `import { features } from '../../app/features.ts'`,
-  ],
-  'no-test-code-in-production': ['broker/node/seed.ts', `import { x } from '../testing/cluster-fixture.ts'`],
-}
+const check = (file: string, specifier: string) =>
+  findViolations(parseImports(file, `import { x } from '${specifier}'`))
 
 describe('import rules', () => {
   it('are followed by all files of the repository', () => {
@@ -100,12 +17,60 @@ describe('import rules', () => {
     expect(findCycle(readImportGraph(root))).toBeNull()
   })
 
-  it.each(importRules.map((rule) => rule.name))('"%s" detects its sample violation', (name) => {
-    const violation = VIOLATIONS[name]
-    expect(violation, 'add a sample violation for this rule to VIOLATIONS').toBeDefined()
-    const [file, text] = violation ?? ['', '']
-    const violations = findViolations(parseImports(file, text)).join('\n')
-    expect(violations).toContain(`: ${name}.`)
+  it.each([
+    ['broker/base/seed.ts', '../protocol/index.ts'],
+    ['broker/base/seed.ts', 'node:path'],
+    ['broker/protocol/seed.ts', 'node:net'],
+    ['broker/data/serde/seed.ts', '../../client/index.ts'],
+    ['broker/security/seed.ts', '../server/index.ts'],
+    ['broker/client/seed.ts', '../server/index.ts'],
+    ['broker/client/registry/seed.ts', '../../ecosystem/registry/index.ts'],
+    ['broker/server/raft/seed.ts', 'node:perf_hooks'],
+    ['broker/server/log/segments/seed.ts', 'node:fs'],
+    ['broker/server/metrics/seed.ts', '../../protocol/index.ts'],
+    ['broker/server/replication/seed.ts', '../controller/controller.ts'],
+    ['broker/server/coordinator/seed.ts', '../group/records.ts'],
+    ['broker/server/handlers/seed.ts', '../node/broker-node.ts'],
+    ['broker/server/cluster/seed.ts', '../node/broker-node.ts'],
+    ['broker/server/a-new-folder/seed.ts', '../node/broker-node.ts'],
+    ['broker/server/node/seed.ts', '#contract/errors'],
+    ['broker/ecosystem/registry/seed.ts', '../../server/index.ts'],
+    ['broker/ecosystem/connect/seed.ts', '../registry/index.ts'],
+    ['broker/ecosystem/connect/seed.ts', '../../launch/index.ts'],
+    ['contract/kafka/seed.ts', '#broker/protocol'],
+    ['contract/seed.ts', '#logic/filter/condition'],
+    ['electron/logic/seed.ts', '../store/database.ts'],
+    ['electron/engines/decode/seed.ts', '../read/index.ts'],
+    ['electron/engines/read/seed.ts', '../../services/groups/groups-service.ts'],
+    ['electron/services/topics/seed.ts', '../groups/groups-service.ts'],
+    ['electron/services/topics/seed.ts', 'electron'],
+    ['electron/cli/commands/seed.ts', '../../services/changes/find-risks.ts'],
+    ['electron/cli/commands/seed.ts', '#broker/client'],
+    ['renderer/app/seed.ts', '#broker/client'],
+    ['renderer/lib/seed.ts', 'node:path'],
+    ['renderer/ui/seed.tsx', '#contract/kafka/topics'],
+    ['renderer/navigation/seed.ts', '../domain/connection-context.tsx'],
+    ['renderer/domain/seed.ts', '../features/groups/columns.tsx'],
+    ['renderer/features/topics/seed.ts', '../groups/queries.ts'],
+    ['renderer/features/topics/seed.ts', '../../app/features.ts'],
+  ])('forbid %s to import %s', (file, specifier) => {
+    expect(check(file, specifier)).toEqual([expect.stringContaining('may import only')])
+  })
+
+  it.each([
+    ['electron/services/topics/seed.ts', '#broker/client/kafka-client'],
+    ['electron/services/topics/seed.ts', '#broker/ecosystem/ksql/language/tokens'],
+    ['electron/engines/sql/seed.ts', '../read/scan/scan.ts'],
+    ['broker/launch/seed.ts', '../server/log/partition-log.ts'],
+  ])('forbid %s to pass the entry point with %s, except in a dynamic import', (file, specifier) => {
+    expect(check(file, specifier)).toEqual([expect.stringContaining('entry point')])
+    expect(findViolations(parseImports(file, `await import('${specifier}')`))).toEqual([])
+  })
+
+  it('forbid the product to import test code', () => {
+    expect(check('broker/server/node/seed.ts', '../../testing/cluster-fixture.ts')).toEqual([
+      expect.stringContaining('test code'),
+    ])
   })
 
   it('apply to type-only, side-effect and dynamic imports, and to re-exports', () => {
@@ -117,7 +82,7 @@ describe('import rules', () => {
       `import {\n  e,\n} from './e.ts'`,
       `// import x from './comment.ts'`,
     ].join('\n')
-    expect(parseImports('broker/wire/x.ts', text).map((edge) => edge.to)).toEqual(
+    expect(parseImports('broker/protocol/x.ts', text).map((edge) => edge.to)).toEqual(
       ['a.ts', 'b.ts', 'c.css', 'd.ts', 'e.ts'].map((name) => `broker/protocol/${name}`),
     )
   })

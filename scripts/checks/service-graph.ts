@@ -17,7 +17,7 @@ export function checkServiceNeeds(
   files: readonly { readonly name: string; readonly text: string }[],
 ): string[] {
   const violations: string[] = []
-  const needs: Import[] = []
+  const needs: Pick<Import, 'from' | 'to'>[] = []
   for (const { name, text } of files) {
     const from = SERVICE_FOLDER.exec(name)?.[1]
     if (from === undefined || name.endsWith('.test.ts') || WRAPPERS.test(name)) continue

@@ -26,6 +26,9 @@ export interface RepositoryTree {
 /** Maximum number of lines in a file. Generated files have no limit. */
 const MAX_FILE_LINES = 600
 
+/** Maximum number of source files directly in a folder, including tests. Numbered and generated files do not count. */
+const MAX_FOLDER_FILES = 40
+
 /** Maximum number of words in a guide, as `wc -w` counts them. */
 const MAX_GUIDE_WORDS = 1_000
 
@@ -40,7 +43,7 @@ interface ForbiddenUse {
 }
 
 const SYSTEM_CLOCK_ALLOWED_PATHS =
-  /^broker\/(node|cluster|ecosystem\/threads)\/|\/(parser-gate|busy-server-fixture)[.]ts$|^electron\/|^scripts\/|^e2e\/|^bench\/|^renderer\/|[.]test[.]tsx?$/
+  /^broker\/(server\/(node|cluster|loupe-file)|system\/(runtime|threads|files|tunnels)|launch\/services)\/|\/(parser-gate|busy-server-fixture)[.]ts$|^electron\/|^scripts\/|^e2e\/|^bench\/|^renderer\/|[.]test[.]tsx?$/
 
 const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
@@ -61,19 +64,20 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
     pattern: /\b(notes|warnings|gaps|omissions): z\.array\(z\.string\(\)\)/,
     // These have a list that a file stores, or that a server of another release sends. No file may join them.
-    allowedPaths: /^(?!contract\/)|^contract\/(config-files|exact-copy|flow|ksql|mirror|stream-debug)[.]ts$/,
+    allowedPaths:
+      /^(?!contract\/)|^contract\/kafka\/(config-files|exact-copy|flow|ksql|mirror|stream-debug)[.]ts$/,
     suggestion: 'use `caveats: Caveats`, which the command and MCP show by themselves',
   },
   {
     pattern: /\bnew Worker\(/,
     // The thread of a decoder has no entry, and is called synchronously. A command's watchdog needs a flag of Node.
     allowedPaths:
-      /^broker\/cluster\/launch[.]ts$|\/(decoder-thread|stop-deadline)[.]ts$|^(bench|renderer)\/|[.]test[.]ts$/,
+      /^broker\/system\/threads\/launch[.]ts$|\/(decoder-thread|stop-deadline)[.]ts$|^(bench|renderer)\/|[.]test[.]ts$/,
     suggestion: 'use launchThread() or startWorker()',
   },
   {
     pattern: /\b(fs|promises)\.rename(Sync)?\b|\brename(Sync)?\b[\w\s,]{0,200}\} from 'node:fs/,
-    allowedPaths: /^broker\/files\/held-files[.]ts$|^(scripts|e2e|bench)\/|[.]test[.]ts$|\/testing\//,
+    allowedPaths: /^broker\/system\/files\/held-files[.]ts$|^(scripts|e2e|bench)\/|[.]test[.]ts$|\/testing\//,
     suggestion: 'use broker/system/files/held-files.ts, which waits for a virus scanner on Windows',
   },
   {
@@ -123,7 +127,7 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
     pattern: /\bBigInt\(|\b(read|write)BigU?Int64/,
     allowedPaths:
-      /^broker\/(serde\/(model|values|json-text)|ecosystem\/streams\/serdes|ecosystem\/ksql\/(types|expressions))\/|^broker\/(base\/int64|base\/split-number|wire\/record)[.]ts$|^broker\/config\/|^broker\/(serde\/avro|ecosystem\/connect)\/|^electron\/services\/(messages\/|payload-format|shared\/compose-files\/shell\/arithmetic|copy\/transform\/script-rule|shared\/records\/(exact\/|rewrite-condition))|\/(cel-message|cel-corrections|cel-decimals|vendor-frame|raw-protobuf|decoder-runtime)[.]ts$|^(contract|renderer|e2e|resources)\/|[.]test[.]tsx?$/,
+      /^broker\/(data\/(serde\/(model|values|json-text|avro)|json|text|time)|ecosystem\/streams\/serdes|ecosystem\/ksql\/(types|expressions))\/|^broker\/protocol\/(int64|record)[.]ts$|^broker\/(server\/config|ecosystem\/connect)\/|^electron\/(logic\/|services\/messages\/|engines\/(read\/|project\/shell\/arithmetic|copy\/transform\/script-rule))|\/(cel-message|cel-corrections|cel-decimals|vendor-frame|raw-protobuf|decoder-runtime)[.]ts$|^(contract|renderer|e2e|resources)\/|[.]test[.]tsx?$/,
     suggestion:
       'use broker/base/int64.ts: it uses a bigint only for values that a number cannot hold exactly (ADR 4)',
   },
@@ -149,6 +153,7 @@ export function findStyleViolations(tree: RepositoryTree): string[] {
     ...checkHandlers(tree),
     ...checkContractServices(tree),
     ...checkServiceNeeds(tree.files),
+    ...checkFolderSizes(tree.files),
     ...checkAdrNumbers(tree),
     ...checkGuideLengths(tree),
     ...checkManualLength(tree),
@@ -215,7 +220,7 @@ function checkChildProcesses({ name, text }: SourceFile): string[] {
 function checkHandlers({ files, exists, read }: RepositoryTree): string[] {
   const reference = exists('docs/reference/protocol.md') ? read('docs/reference/protocol.md') : ''
   return files
-    .map(({ name }) => /^broker\/handlers\/(\d\d)-([a-z-]+)[.]ts$/.exec(name))
+    .map(({ name }) => /^broker\/server\/handlers\/(\d\d)-([a-z-]+)[.]ts$/.exec(name))
     .filter((match) => match !== null)
     .flatMap(([, apiKey, apiName]) => [
       ...(exists(`broker/protocol/schema/${apiKey}-${apiName}.ts`)
@@ -231,7 +236,7 @@ function checkHandlers({ files, exists, read }: RepositoryTree): string[] {
 function checkContractServices({ files, exists, read }: RepositoryTree): string[] {
   if (!exists('contract/index.ts')) return []
   const moduleNames = [
-    ...read('contract/index.ts').matchAll(/^import \{ (\w+) \} from '\.\/([a-z-]+)\.ts'/gm),
+    ...read('contract/index.ts').matchAll(/^import \{ (\w+) \} from '\.\/(?:app|kafka)\/([a-z-]+)\.ts'/gm),
   ].map((match) => match[2] ?? '')
   return moduleNames.flatMap((moduleName) =>
     files.some(
@@ -239,7 +244,17 @@ function checkContractServices({ files, exists, read }: RepositoryTree): string[
         name.startsWith(`electron/services/${moduleName}/`) || name.endsWith(`/${moduleName}-service.ts`),
     )
       ? []
-      : [`contract/${moduleName}.ts: no electron/services/${moduleName}/`],
+      : [`the contract's module ${moduleName} has no electron/services/${moduleName}/`],
+  )
+}
+
+function checkFolderSizes(files: readonly SourceFile[]): string[] {
+  const countedFiles = files.filter(({ name }) => !/\/(generated\/|\d+-)/.test(name))
+  return [...Map.groupBy(countedFiles, ({ name }) => path.posix.dirname(name))].flatMap(
+    ([folder, { length }]) =>
+      length > MAX_FOLDER_FILES
+        ? [`${folder}: ${length} source files; add subfolders, the limit is ${MAX_FOLDER_FILES}`]
+        : [],
   )
 }
 

@@ -1,9 +1,12 @@
 /** The cluster of the REST cases. Each case gets a new server, and no topic or schema of an earlier case. */
+
+import { KafkaClient } from '#broker/client'
+import { startCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { silentLogger } from '../../broker/base/logger.ts'
 import { ClusterTopics } from '../../broker/ecosystem/ksql/server/cluster-topics.ts'
 import { openKsql } from '../../broker/ecosystem/ksql/server/open-ksql.ts'
 import { RegistryAccess } from '../../broker/ecosystem/ksql/server/registry-access.ts'
-import { KafkaClient, startCluster, systemRuntime } from '../../broker/index.ts'
 import { createNodeDisk } from '../../broker/system/runtime/node-disk.ts'
 import type { CaseTopic } from './case-topics.ts'
 

@@ -6,7 +6,7 @@ import { root } from '../steps.ts'
 import { listTestFiles } from './test-tiers.ts'
 
 /** The round trips and the repairs go through the code of the Produce panel. */
-const IMPORTS_UI = /^renderer[/]|^e2e[/]wire[/].*(round-trips|repaired-tables)[.]/
+const IMPORTS_UI = /^renderer[/]|^e2e[/]writes[/].*(round-trips|repaired-tables)[.]/
 
 /** It measures the memory of its thread. */
 const MEMORY_TEST = 'broker/server/node/fetch-memory.test.ts'

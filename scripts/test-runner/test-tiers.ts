@@ -16,8 +16,8 @@ type TestKind = (typeof TEST_KINDS)[number]
 const TEST_PATTERNS: Readonly<Record<TestKind, readonly string[]>> = {
   unit: ['{contract,broker,electron,scripts,renderer,resources}/**/!(*.integration).test.ts'],
   components: ['renderer/**/*.test.tsx'],
-  cluster: ['{broker,electron}/**/*.integration.test.ts', 'e2e/wire/**/*.test.ts'],
-  chromium: ['e2e/specs/*.spec.ts'],
+  cluster: ['{broker,electron}/**/*.integration.test.ts', 'e2e/**/*.test.ts'],
+  chromium: ['e2e/ui/**/*.spec.ts'],
   packaged: ['e2e/install/packaged/*.spec.ts'],
 }
 

@@ -1,6 +1,7 @@
 /** Writes events in the shape of Nexmark's: of every 50, one is a person, three are auctions and 46 are bids. */
-import type { KafkaClient } from '#broker'
+
 import { SeededRandom } from '#broker/base/random'
+import type { KafkaClient } from '#broker/client'
 import { serdes } from '#broker/streams-library'
 
 export const PARTITION_COUNT = 4

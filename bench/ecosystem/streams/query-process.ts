@@ -6,7 +6,7 @@ import readline from 'node:readline'
 import type { Readable, Writable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { PARTITION_COUNT } from './events.ts'
 import { LIVE_PREFIX, type LiveQueryName, QUERIES, type QueryName } from './queries.ts'
 

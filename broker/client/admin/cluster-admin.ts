@@ -1,5 +1,5 @@
 import { describeCluster as describeClusterApi } from '../../protocol/generated/describe-cluster.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { findKafkaLack } from '../abilities.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

@@ -5,7 +5,7 @@ import {
   describeConfigs as describeConfigsApi,
 } from '../../protocol/generated/describe-configs.ts'
 import { incrementalAlterConfigs } from '../../protocol/generated/incremental-alter-configs.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorFromCode, SilentBrokerError, throwIfError } from '../failures.ts'

@@ -2,10 +2,8 @@
  * Moves all replicas of a broker to other brokers. A replica is removed only after the new replica is in sync. Draining
  * can be cancelled at any time, but completed reassignments are not reverted.
  */
-import { type Clock, delay } from '../../base/clock.ts'
-import { partitionName } from '../../base/partition-key.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { type Clock, delay, partitionName, SECOND_MS } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { Admin, ClusterPlacement, Reassignment } from './admin.ts'
 
 /** Interval between two progress checks. */

@@ -1,6 +1,5 @@
 /** Lists, describes and deletes groups. */
 
-import { decodeConsumerAssignment, decodeSubscribedTopics } from '../../protocol/consumer-protocol.ts'
 import {
   type ConsumerGroupDescribeResponseAssignment,
   type ConsumerGroupDescribeResponseGroup,
@@ -13,7 +12,7 @@ import {
 } from '../../protocol/generated/describe-groups.ts'
 import { leaveGroup } from '../../protocol/generated/leave-group.ts'
 import { listGroups as listGroupsApi } from '../../protocol/generated/list-groups.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { decodeConsumerAssignment, decodeSubscribedTopics, KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'

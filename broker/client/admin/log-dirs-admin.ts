@@ -1,10 +1,10 @@
-import { partitionKey } from '../../base/partition-key.ts'
+import { partitionKey } from '../../base/index.ts'
 import { alterReplicaLogDirs as alterReplicaLogDirsApi } from '../../protocol/generated/alter-replica-log-dirs.ts'
 import {
   type DescribeLogDirsResponse,
   describeLogDirs as describeLogDirsApi,
 } from '../../protocol/generated/describe-log-dirs.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorCode, KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'

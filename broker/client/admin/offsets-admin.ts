@@ -1,5 +1,5 @@
-import { partitionKey } from '../../base/partition-key.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { partitionKey } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { FollowerUse, Isolation } from '../client-types.ts'

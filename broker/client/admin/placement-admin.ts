@@ -1,6 +1,6 @@
 /** Requests the list of brokers and the replica assignments of all topics from one broker. */
 import { metadata as metadataApi } from '../../protocol/generated/metadata.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { BrokerAddress } from '../client-types.ts'

@@ -2,7 +2,7 @@
 import { apiVersions } from '../../protocol/generated/api-versions.ts'
 import { describeQuorum as describeApi } from '../../protocol/generated/describe-quorum.ts'
 import { unregisterBroker as unregisterApi } from '../../protocol/generated/unregister-broker.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { throwIfError } from '../failures.ts'

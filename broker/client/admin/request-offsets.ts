@@ -1,12 +1,11 @@
-import type { Int64 } from '../../base/int64.ts'
-import { partitionKey } from '../../base/partition-key.ts'
+import { type Int64, partitionKey } from '../../base/index.ts'
 import { listOffsets as listOffsetsApi } from '../../protocol/generated/list-offsets.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
+  KafkaError,
   LATEST_TIERED_TIMESTAMP,
   MAX_TIMESTAMP,
-} from '../../protocol/special-timestamps.ts'
+} from '../../protocol/index.ts'
 import { findKafkaLack } from '../abilities.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

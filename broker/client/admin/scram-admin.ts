@@ -5,8 +5,8 @@ import {
   alterUserScramCredentials,
 } from '../../protocol/generated/alter-user-scram-credentials.ts'
 import { describeUserScramCredentials } from '../../protocol/generated/describe-user-scram-credentials.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { SCRAM_MECHANISMS, type ScramName, saltPassword, scramNameById } from '../../security/sasl/scram.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import { SCRAM_MECHANISMS, type ScramName, saltPassword, scramNameById } from '../../security/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { throwIfError } from '../failures.ts'

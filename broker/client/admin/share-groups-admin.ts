@@ -3,7 +3,7 @@
  * commit offsets. They send acknowledgements to the partition leaders instead.
  */
 
-import { partitionKey } from '../../base/partition-key.ts'
+import { partitionKey } from '../../base/index.ts'
 import { alterShareGroupOffsets as alterShareGroupOffsetsApi } from '../../protocol/generated/alter-share-group-offsets.ts'
 import { deleteShareGroupOffsets as deleteShareGroupOffsetsApi } from '../../protocol/generated/delete-share-group-offsets.ts'
 import { describeShareGroupOffsets } from '../../protocol/generated/describe-share-group-offsets.ts'
@@ -11,7 +11,7 @@ import {
   type ShareGroupDescribeResponseDescribedGroup,
   shareGroupDescribe,
 } from '../../protocol/generated/share-group-describe.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'

@@ -1,5 +1,5 @@
 /** The admin client's types for log directories, and for throttling the moves of replicas. */
-import type { KafkaError } from '../../protocol/kafka-error.ts'
+import type { KafkaError } from '../../protocol/index.ts'
 import type { TopicPartition } from '../client-types.ts'
 
 /**

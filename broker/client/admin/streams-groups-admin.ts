@@ -6,7 +6,7 @@ import {
   type StreamsGroupDescribeResponseTaskIds as TaskIds,
 } from '../../protocol/generated/streams-group-describe.ts'
 import { streamsGroupHeartbeat } from '../../protocol/generated/streams-group-heartbeat.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { ClusterMetadata } from '../client-types.ts'

@@ -2,7 +2,7 @@
  * Limits the bandwidth of replica moves, and restores the earlier limits. The configs are those that
  * kafka-reassign-partitions.sh sets. Source: KIP-73.
  */
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { groupByTopic } from '../send-items.ts'

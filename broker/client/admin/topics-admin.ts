@@ -1,12 +1,11 @@
 /** Creates and deletes topics, adds partitions and deletes records. */
 
-import { partitionKey } from '../../base/partition-key.ts'
+import { partitionKey } from '../../base/index.ts'
 import { createPartitions as createPartitionsApi } from '../../protocol/generated/create-partitions.ts'
 import { createTopics as createTopicsApi } from '../../protocol/generated/create-topics.ts'
 import { deleteRecords as deleteRecordsApi } from '../../protocol/generated/delete-records.ts'
 import { deleteTopics as deleteTopicsApi } from '../../protocol/generated/delete-topics.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
+import { KafkaError, ZERO_UUID } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorFromCode, UnreachableError } from '../failures.ts'

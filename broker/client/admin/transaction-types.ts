@@ -1,6 +1,6 @@
 /** The results and arguments of the admin client's methods for transactions and producers. */
-import type { Int64 } from '../../base/int64.ts'
-import type { KafkaError } from '../../protocol/kafka-error.ts'
+import type { Int64 } from '../../base/index.ts'
+import type { KafkaError } from '../../protocol/index.ts'
 import type { TopicPartition } from '../client-types.ts'
 
 /**

@@ -1,12 +1,12 @@
 /** Lists transactions, describes and fences producers, and aborts hanging transactions. */
 
-import { partitionKey } from '../../base/partition-key.ts'
+import { partitionKey } from '../../base/index.ts'
 import { describeProducers as describeProducersApi } from '../../protocol/generated/describe-producers.ts'
 import { describeTransactions as describeTransactionsApi } from '../../protocol/generated/describe-transactions.ts'
 import { initProducerId } from '../../protocol/generated/init-producer-id.ts'
 import { listTransactions as listTransactionsApi } from '../../protocol/generated/list-transactions.ts'
 import { writeTxnMarkers as writeTxnMarkersApi } from '../../protocol/generated/write-txn-markers.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'

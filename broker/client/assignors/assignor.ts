@@ -1,6 +1,6 @@
 /** Assignors of classic groups. The group leader runs the assignor that the members have agreed on. */
 
-import { comparePrimitives } from '../../base/compare.ts'
+import { comparePrimitives } from '../../base/index.ts'
 import type { TopicPartition } from '../client-types.ts'
 
 /** A group member and its subscription. */

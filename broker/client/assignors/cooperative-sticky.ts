@@ -1,5 +1,4 @@
-import { comparePrimitives } from '../../base/compare.ts'
-import { partitionKey } from '../../base/partition-key.ts'
+import { comparePrimitives, partitionKey } from '../../base/index.ts'
 import { type Assignment, type Assignor, compareMembers, type GroupMember } from './assignor.ts'
 import { findOwners } from './ownership.ts'
 

@@ -1,7 +1,7 @@
 /** The rules by which the group leader ensures that no partition has two owners. Source: KIP-429. */
 
-import { partitionKey } from '../../base/partition-key.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { partitionKey } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { type Assignment, type GroupMember, toPartitions } from './assignor.ts'
 
 /**

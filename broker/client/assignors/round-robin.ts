@@ -1,4 +1,4 @@
-import { comparePrimitives } from '../../base/compare.ts'
+import { comparePrimitives } from '../../base/index.ts'
 import { type Assignor, compareMembers } from './assignor.ts'
 
 /**

@@ -1,6 +1,5 @@
-import { partitionKey } from '../../base/partition-key.ts'
-import { decodeConsumerAssignment, encodeConsumerAssignment } from '../../protocol/consumer-protocol.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { partitionKey } from '../../base/index.ts'
+import { decodeConsumerAssignment, encodeConsumerAssignment, KafkaError } from '../../protocol/index.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { type Assignment, type Assignor, type GroupMember, toPartitions } from './assignor.ts'
 import { assignStickily } from './cooperative-sticky.ts'

@@ -3,11 +3,8 @@
  * credential process), the SDK's default chain, and an assumed role. The SDK is loaded on first use.
  */
 
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import { describeError } from '../../base/logger.ts'
-import { NetworkError } from '../../base/network.ts'
-import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { BoundedCache, describeError, MINUTE_MS, NetworkError, SECOND_MS } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { AwsCredentials } from './aws-token.ts'
 
 /** Temporary credentials are renewed this long before they expire. */

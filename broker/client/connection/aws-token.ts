@@ -3,7 +3,7 @@
  * format matches Amazon's `aws-msk-iam-sasl-signer`.
  */
 import { createHash, createHmac } from 'node:crypto'
-import { percentEncode } from '../../base/percent-encode.ts'
+import { percentEncode } from '../../base/index.ts'
 
 const LIFETIME_SECONDS = 900
 

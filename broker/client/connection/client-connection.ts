@@ -8,17 +8,25 @@
  * (`buffers`), the connection reuses this memory for the next response. In that case, read the byte fields before you
  * send the next request.
  */
-import { assert } from '../../base/assert.ts'
-import type { BufferPool } from '../../base/buffer-pool.ts'
-import type { NetworkConnection, NetworkError } from '../../base/network.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { MIB } from '../../base/units.ts'
-import type { ApiCodec } from '../../protocol/codec.ts'
-import { FrameAssembler, withLengthPrefix } from '../../protocol/frame.ts'
-import { type ApiHeaderInfo, decodeResponseHeader, encodeRequestHeader } from '../../protocol/header.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { Reader } from '../../protocol/reader.ts'
-import { Writer } from '../../protocol/writer.ts'
+import {
+  assert,
+  type BufferPool,
+  MIB,
+  type NetworkConnection,
+  type NetworkError,
+  type Runtime,
+} from '../../base/index.ts'
+import {
+  type ApiCodec,
+  type ApiHeaderInfo,
+  decodeResponseHeader,
+  encodeRequestHeader,
+  FrameAssembler,
+  KafkaError,
+  Reader,
+  Writer,
+  withLengthPrefix,
+} from '../../protocol/index.ts'
 
 /** Maximum size of a response. With the default configs, all fetch responses are smaller. */
 export const MAX_RESPONSE_BYTES = 128 * MIB

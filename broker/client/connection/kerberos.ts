@@ -4,8 +4,8 @@
  * compiler.
  */
 import { createRequire } from 'node:module'
-import { describeError } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { describeError } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 
 /** The part of the `kerberos` package's API that Loupe uses. Tokens are in base64. */
 interface KerberosPackage {

@@ -1,10 +1,13 @@
 /** Gets the token of a SASL login with OAUTHBEARER. */
-import type { Clock } from '../../base/clock.ts'
-import type { Network } from '../../base/network.ts'
-import { HOUR_MS, SECOND_MS } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { type HttpEndpoint, requestAccessToken } from '../../system/http/http-client.ts'
-import { type AccessToken, TokenError, type TokenSource } from '../../system/http/token-source.ts'
+import { type Clock, HOUR_MS, type Network, SECOND_MS } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import {
+  type AccessToken,
+  type HttpEndpoint,
+  requestAccessToken,
+  TokenError,
+  type TokenSource,
+} from '../../system/index.ts'
 
 /** The network, the proxy and the certificates for requests to the token endpoint. */
 export interface TokenEndpointAccess extends Pick<HttpEndpoint, 'tls' | 'proxy'> {

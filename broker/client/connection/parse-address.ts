@@ -1,4 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 
 const DEFAULT_PORT = 9092
 

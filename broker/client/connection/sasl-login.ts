@@ -4,7 +4,7 @@
  */
 import { createHash, createHmac, pbkdf2, randomBytes, timingSafeEqual } from 'node:crypto'
 import { promisify } from 'node:util'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { type AwsCredentialSource, resolveAwsCredentials } from './aws-credentials.ts'
 import { type AwsCredentials, signAwsToken } from './aws-token.ts'
 import { kerberosExchange } from './kerberos.ts'

@@ -3,20 +3,20 @@
  * secured cluster use this wrapper, so that no other code needs to know the credentials.
  */
 
-import type { Clock } from '../../base/clock.ts'
-import { ForwardingConnection } from '../../base/forwarding-connection.ts'
 import {
+  type Clock,
   type ConnectionHandler,
+  ForwardingConnection,
   type Network,
   type NetworkConnection,
   NetworkError,
   type ProxyServer,
   type TlsClientOptions,
-} from '../../base/network.ts'
+} from '../../base/index.ts'
 import { saslAuthenticate } from '../../protocol/generated/sasl-authenticate.ts'
 import { saslHandshake } from '../../protocol/generated/sasl-handshake.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import { TokenError } from '../../system/http/token-source.ts'
+import { errorNameOf, KafkaError } from '../../protocol/index.ts'
+import { TokenError } from '../../system/index.ts'
 import { ClientConnection } from './client-connection.ts'
 import type { TokenEndpointAccess } from './oauth-token.ts'
 import { paceLogins } from './paced-logins.ts'

@@ -1,4 +1,4 @@
-import { partitionKey } from '../../base/partition-key.ts'
+import { partitionKey } from '../../base/index.ts'
 import type { TopicPartition } from '../client-types.ts'
 import type { PartitionReader } from '../records/partition-reader.ts'
 import type { RecordReader } from '../records/record-reader.ts'

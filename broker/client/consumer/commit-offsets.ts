@@ -1,6 +1,6 @@
-import { partitionKey } from '../../base/partition-key.ts'
+import { partitionKey } from '../../base/index.ts'
 import { offsetCommit } from '../../protocol/generated/offset-commit.ts'
-import type { KafkaError } from '../../protocol/kafka-error.ts'
+import type { KafkaError } from '../../protocol/index.ts'
 import type { OffsetToCommit, PartitionOutcome } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

@@ -2,10 +2,8 @@
  * Replays a compacted topic into the state of its caller: all committed records, in order per partition, including
  * tombstones. After `catchUp`, the state contains every record that was committed before the call.
  */
-import { delay } from '../../base/clock.ts'
-import { describeError } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { LATEST_TIMESTAMP } from '../../protocol/special-timestamps.ts'
+import { delay, describeError } from '../../base/index.ts'
+import { KafkaError, LATEST_TIMESTAMP } from '../../protocol/index.ts'
 import type { Admin } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

@@ -7,8 +7,8 @@ import {
   decodeConsumerSubscription,
   encodeConsumerAssignment,
   encodeConsumerSubscription,
-} from '../../protocol/consumer-protocol.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+  KafkaError,
+} from '../../protocol/index.ts'
 import { type Assignment, type Assignor, toPartitions } from '../assignors/assignor.ts'
 import { ASSIGNORS, type AssignorName } from '../assignors/index.ts'
 import { checkAssignments, withholdOwnedPartitions } from '../assignors/ownership.ts'

@@ -1,6 +1,6 @@
 /** Fetches records of the assigned partitions and returns them to `poll`. */
-import type { Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import type { Logger } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { Isolation } from '../client-types.ts'
 import type { RecordVisitor } from '../records/fetched-batches.ts'

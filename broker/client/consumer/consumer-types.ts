@@ -1,5 +1,4 @@
-import type { KafkaRecord, RecordView } from '../../protocol/record.ts'
-import type { BatchHeader } from '../../protocol/record-batch.ts'
+import type { BatchHeader, KafkaRecord, RecordView } from '../../protocol/index.ts'
 import type { Assignor } from '../assignors/assignor.ts'
 import type { AssignorName } from '../assignors/index.ts'
 import type { CallOptions, Isolation, TopicPartition } from '../client-types.ts'

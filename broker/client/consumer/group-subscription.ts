@@ -3,9 +3,8 @@
  * results. The assignment changes and the listener runs only in `applyChanges` and `leave`, which the consumer awaits
  * in `poll`, `unsubscribe` and `close`. So the application never loses a partition while it processes its records.
  */
-import { describeError } from '../../base/logger.ts'
-import { partitionKey } from '../../base/partition-key.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { describeError, partitionKey } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { GroupMembership } from '../group/group-membership.ts'

@@ -2,10 +2,8 @@
  * Implements the consumer. `poll` starts background work to join the group, find positions and fetch records. When a
  * background task or a fetch completes, it wakes the waiting `poll` call.
  */
-import { ChangeNotifier } from '../../base/change-notifier.ts'
-import { delay } from '../../base/clock.ts'
-import { describeError } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { ChangeNotifier, delay, describeError } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import { checkChoice } from '../check-arguments.ts'
 import type { ClientCore } from '../client-core.ts'

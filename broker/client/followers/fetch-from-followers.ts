@@ -1,6 +1,5 @@
-import { partitionKey } from '../../base/partition-key.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { EARLIEST_TIMESTAMP } from '../../protocol/special-timestamps.ts'
+import { partitionKey } from '../../base/index.ts'
+import { EARLIEST_TIMESTAMP, KafkaError } from '../../protocol/index.ts'
 import { requestOffsets } from '../admin/request-offsets.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

@@ -7,12 +7,9 @@
  * A follower learns the high watermark only with its next response from the leader. But while it is in sync, its log has every
  * acknowledged record. So once its high watermark has reached what was the end of its log, nothing older can be missing.
  */
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import { delay } from '../../base/clock.ts'
-import { partitionKey } from '../../base/partition-key.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { LATEST_TIMESTAMP } from '../../protocol/special-timestamps.ts'
-import { OPERATION } from '../../security/acl.ts'
+import { BoundedCache, delay, partitionKey } from '../../base/index.ts'
+import { KafkaError, LATEST_TIMESTAMP } from '../../protocol/index.ts'
+import { OPERATION } from '../../security/index.ts'
 import type { OffsetQuery } from '../admin/admin.ts'
 import { type FoundOffset, type OffsetOutcomes, requestOffsets } from '../admin/request-offsets.ts'
 import type { CallScope } from '../call-scope.ts'

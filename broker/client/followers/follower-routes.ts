@@ -2,7 +2,7 @@
  * Chooses the in-sync followers that stand in for a leader that does not answer. A follower is never used while its leader
  * answers. With its default configs, a Kafka follower serves a consumer's Fetch from version 11 (KIP-392).
  */
-import { BoundedCache } from '../../base/bounded-cache.ts'
+import { BoundedCache } from '../../base/index.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClusterMetadata, KafkaClientOptions, TopicPartition } from '../client-types.ts'
 import type { BrokerMonitor } from '../health/broker-monitor.ts'

@@ -5,14 +5,12 @@
  * Heartbeat, JoinGroup and SyncGroup use a dedicated connection. Heartbeats pause
  * while the member joins. Source: KIP-62, KIP-345, KIP-394.
  */
-import { assert } from '../../base/assert.ts'
-import { type CancelTimer, delay } from '../../base/clock.ts'
-import { describeError } from '../../base/logger.ts'
+import { assert, type CancelTimer, delay, describeError } from '../../base/index.ts'
 import { heartbeat } from '../../protocol/generated/heartbeat.ts'
 import { joinGroup } from '../../protocol/generated/join-group.ts'
 import { leaveGroup } from '../../protocol/generated/leave-group.ts'
 import { syncGroup } from '../../protocol/generated/sync-group.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorNameOf, KafkaError } from '../../protocol/index.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CommittingMember } from '../consumer/commit-offsets.ts'
 import { COORDINATOR_ERRORS, isKafkaError, throwIfError } from '../failures.ts'

@@ -1,4 +1,4 @@
-import { ChangeNotifier } from '../../base/change-notifier.ts'
+import { ChangeNotifier } from '../../base/index.ts'
 import type { ClientCore } from '../client-core.ts'
 import { GroupMembership } from './group-membership.ts'
 import type { RunGroupMemberOptions } from './group-types.ts'

@@ -6,12 +6,16 @@
  * slow or dropped VPN, a cluster of one broker and a request that merely takes long give no finding, and wait as long as their
  * timeouts allow. At least one broker is always without a finding.
  */
-import { backoffMs } from '../../base/backoff.ts'
-import { type CancelTimer, delay } from '../../base/clock.ts'
-import { describeError } from '../../base/logger.ts'
-import { NetworkError, type NetworkErrorCode } from '../../base/network.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import {
+  backoffMs,
+  type CancelTimer,
+  delay,
+  describeError,
+  NetworkError,
+  type NetworkErrorCode,
+  type Runtime,
+} from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { BrokerAddress } from '../client-types.ts'
 import { LoginRefusedError, SilentBrokerError, UnreachableError } from '../failures.ts'
 import type { BrokerStates, BrokerTrouble } from './broker-states.ts'

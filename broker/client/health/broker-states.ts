@@ -2,8 +2,7 @@
  * What the clients of one connection know about its brokers: which ones do not answer, and whether the cluster has refused the
  * login. `BrokerMonitor` finds these facts. The owner can pass each change to the copies in other threads.
  */
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { Clock } from '../../base/clock.ts'
+import { BoundedCache, type Clock } from '../../base/index.ts'
 
 /** More addresses than the largest clusters have. */
 const MAX_ADDRESSES = 2_048

@@ -5,8 +5,7 @@
  * the connection does not free the thread. So if such a request gets no response, its connection stays open, and no client of the
  * connection sends that broker another request of the kind until the response has come.
  */
-import type { Clock } from '../../base/clock.ts'
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/units.ts'
+import { type Clock, DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/index.ts'
 import type { ClientConnection } from '../connection/client-connection.ts'
 import type { BrokerConnection, ConnectionPool } from '../connection-pool.ts'
 import { OccupiedError, UnreachableError } from '../failures.ts'

@@ -1,4 +1,4 @@
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 
 /** After the first wait, each further wait is half as long, down to this. */
 const MIN_STAGGER_MS = 100

@@ -2,7 +2,7 @@
  * A broker that has lost the controller or ZooKeeper goes on answering Metadata, with itself as a leader of what it led. The other
  * brokers no longer list it, so the client compares its list of brokers with theirs.
  */
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 import type { Endpoint } from '../connection-pool.ts'
 import { addressOf, type BrokerMonitor } from './broker-monitor.ts'
 

@@ -3,10 +3,8 @@
  * buffer, so each record costs only one small object. A full batch of `PackedRecords` counts as one.
  */
 
-import { assert } from '../../base/assert.ts'
-import type { Int64 } from '../../base/int64.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { RecordInput } from '../../protocol/record.ts'
+import { assert, type Int64 } from '../../base/index.ts'
+import { KafkaError, type RecordInput } from '../../protocol/index.ts'
 import { type PackedBatch, PackedRecords } from './packed-records.ts'
 import {
   normalizeTimestamp,

@@ -4,10 +4,8 @@
  * Every accepted call succeeds or fails exactly once, at the latest when the producer is closed.
  */
 
-import { assert } from '../../base/assert.ts'
-import { MIB } from '../../base/units.ts'
-import { COMPRESSION_NAMES } from '../../protocol/compression/codec.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { assert, MIB } from '../../base/index.ts'
+import { COMPRESSION_NAMES, KafkaError } from '../../protocol/index.ts'
 import { checkChoice, checkRecordBytes } from '../check-arguments.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions, TopicMetadata } from '../client-types.ts'

@@ -1,7 +1,11 @@
-import { assert } from '../../base/assert.ts'
-import { RecordCursor, RecordView, readRecord } from '../../protocol/record.ts'
-import { BATCH_HEADER_BYTES } from '../../protocol/record-batch.ts'
-import type { EncodedRecords } from '../../protocol/record-batch-records.ts'
+import { assert } from '../../base/index.ts'
+import {
+  BATCH_HEADER_BYTES,
+  type EncodedRecords,
+  RecordCursor,
+  RecordView,
+  readRecord,
+} from '../../protocol/index.ts'
 
 /** Uncompressed records with consecutive offsets, and space for a batch header. */
 export interface PackedBatch extends EncodedRecords {

@@ -1,4 +1,4 @@
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 import { nextSequence, type PendingRecord, type ProducerBatch } from './producer-batch.ts'
 
 /** The producer id and epoch that are written to batch headers. */

@@ -1,6 +1,5 @@
-import { assertNever } from '../../base/assert.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { assertNever } from '../../base/index.ts'
+import { type ErrorName, KafkaError } from '../../protocol/index.ts'
 import { UnreachableError } from '../failures.ts'
 import { RefusedRecordError, RejectedRecordsError } from './produce-response.ts'
 import type { ProducerBatch } from './producer-batch.ts'

@@ -1,7 +1,6 @@
-import type { Int64 } from '../../base/int64.ts'
-import { partitionKey } from '../../base/partition-key.ts'
+import { type Int64, partitionKey } from '../../base/index.ts'
 import type { ProduceResponse, ProduceResponsePartition } from '../../protocol/generated/produce.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { errorFromCode } from '../failures.ts'
 import type { ProducerBatch } from './producer-batch.ts'
 

@@ -1,9 +1,11 @@
-import { assert } from '../../base/assert.ts'
-import { type Int64, toInt64 } from '../../base/int64.ts'
-import { KIB } from '../../base/units.ts'
-import type { CompressionName } from '../../protocol/compression/codec.ts'
-import type { RecordInput } from '../../protocol/record.ts'
-import { type EncodedRecords, encodeBatch, finishBatch } from '../../protocol/record-batch-records.ts'
+import { assert, type Int64, KIB, toInt64 } from '../../base/index.ts'
+import {
+  type CompressionName,
+  type EncodedRecords,
+  encodeBatch,
+  finishBatch,
+  type RecordInput,
+} from '../../protocol/index.ts'
 import type { SentRecord } from './producer-types.ts'
 
 /** The default of `ProducerOptions.batchBytes`. */

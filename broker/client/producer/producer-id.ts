@@ -1,5 +1,5 @@
 import { initProducerId } from '../../protocol/generated/init-producer-id.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'

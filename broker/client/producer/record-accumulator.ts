@@ -1,5 +1,4 @@
-import type { Clock } from '../../base/clock.ts'
-import type { Random } from '../../base/random.ts'
+import type { Clock, Random } from '../../base/index.ts'
 import type { TopicMetadata } from '../client-types.ts'
 import { partitionForKey } from '../partitioner.ts'
 import { PartitionQueue } from './partition-queue.ts'

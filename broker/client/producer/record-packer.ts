@@ -2,18 +2,16 @@
  * Passes fetched records to a producer as bytes, without an object for each. Only the length, the offset and the time
  * of a record are written again, so the source's gaps, timestamp type and batch sizes do not reach the target.
  */
-import { assert } from '../../base/assert.ts'
-import { type Int64, maxInt64, subtractInt64 } from '../../base/int64.ts'
-import { MIB } from '../../base/units.ts'
+import { assert, type Int64, MIB, maxInt64, subtractInt64 } from '../../base/index.ts'
 import {
+  BATCH_HEADER_BYTES,
   RecordCursor,
   type RecordView,
   recordBodySize,
   varintSize,
   writeRecord,
   writeVarint,
-} from '../../protocol/record.ts'
-import { BATCH_HEADER_BYTES } from '../../protocol/record-batch.ts'
+} from '../../protocol/index.ts'
 import { type PackedBatch, PackedRecords } from './packed-records.ts'
 import { DEFAULT_BATCH_BYTES } from './producer-batch.ts'
 

@@ -6,11 +6,9 @@
  * The sequence numbers must restart if a batch with a sequence number fails, or if a broker loses the producer state.
  * The sender then waits for all batches in flight and requests a new producer id.
  */
-import type { CancelTimer } from '../../base/clock.ts'
-import { describeError } from '../../base/logger.ts'
-import type { CompressionName } from '../../protocol/compression/codec.ts'
+import { type CancelTimer, describeError } from '../../base/index.ts'
 import { produce } from '../../protocol/generated/produce.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { type CompressionName, KafkaError } from '../../protocol/index.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { ClientConnection } from '../connection/client-connection.ts'
 import { isKafkaError, STALE_METADATA_ERRORS, UnreachableError } from '../failures.ts'

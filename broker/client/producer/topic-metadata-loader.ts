@@ -1,4 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicMetadata } from '../client-types.ts'
 import { isKafkaError, MISSING_TOPIC_ERRORS } from '../failures.ts'

@@ -6,15 +6,13 @@
  * Invariants: at most one transaction is open; after a failure, nothing is sent until the transaction is
  * aborted; a fenced producer remains fenced. Source: KIP-98, KIP-360, KIP-890.
  */
-import { assert } from '../../base/assert.ts'
-import { partitionKey } from '../../base/partition-key.ts'
+import { assert, partitionKey } from '../../base/index.ts'
 import { addOffsetsToTxn } from '../../protocol/generated/add-offsets-to-txn.ts'
 import { addPartitionsToTxn } from '../../protocol/generated/add-partitions-to-txn.ts'
 import { endTxn } from '../../protocol/generated/end-txn.ts'
 import { initProducerId } from '../../protocol/generated/init-producer-id.ts'
 import { txnOffsetCommit } from '../../protocol/generated/txn-offset-commit.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, KafkaError } from '../../protocol/index.ts'
 import type { OffsetToCommit } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

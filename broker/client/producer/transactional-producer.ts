@@ -4,8 +4,8 @@
  * state are rejected.
  */
 
-import { describeError } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { describeError } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { OffsetToCommit } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

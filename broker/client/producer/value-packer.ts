@@ -2,9 +2,8 @@
  * Encodes many values without keys and headers into batches. It makes no object for a record and reuses its memory,
  * because collecting that garbage takes about as long as all the other work of sending.
  */
-import { assert } from '../../base/assert.ts'
-import { varintSize, writeVarint } from '../../protocol/record.ts'
-import { BATCH_HEADER_BYTES } from '../../protocol/record-batch.ts'
+import { assert } from '../../base/index.ts'
+import { BATCH_HEADER_BYTES, varintSize, writeVarint } from '../../protocol/index.ts'
 import { type PackedBatch, PackedRecords } from './packed-records.ts'
 
 /** The attributes, the timestamp delta, the length of the key and the number of headers have one byte each. */

@@ -4,8 +4,8 @@
  * which can differ from Java's.
  */
 
-import { DAY_MS } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { DAY_MS } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { AssignorName } from '../assignors/index.ts'
 import type { KafkaClientOptions } from '../client-types.ts'
 import type { ClientAccess } from '../connection/secured-network.ts'

@@ -1,4 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 
 /** Reads typed values from Java client properties, and remembers which properties nobody has read. */
 export class PropertyReader {

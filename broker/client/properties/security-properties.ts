@@ -1,12 +1,10 @@
 /** Maps `security.protocol`, `sasl.*` and `ssl.*` to the settings of a secured network. */
 
-import { describeError } from '../../base/logger.ts'
-import type { TlsClientOptions } from '../../base/network.ts'
-import { splitJaas } from '../../data/text/jaas-text.ts'
-import { type OauthSources, readExtensions, readOauthSettings } from '../../model/oauth-settings.ts'
-import { KeyStoreError, readKeyStore, readTrustStore } from '../../security/key-store.ts'
-import { type RequiredOauthField, toTokenSource } from '../../system/http/to-token-source.ts'
-import type { TokenSource } from '../../system/http/token-source.ts'
+import { describeError, type TlsClientOptions } from '../../base/index.ts'
+import { splitJaas } from '../../data/index.ts'
+import { type OauthSources, readExtensions, readOauthSettings } from '../../model/index.ts'
+import { KeyStoreError, readKeyStore, readTrustStore } from '../../security/index.ts'
+import { type RequiredOauthField, type TokenSource, toTokenSource } from '../../system/index.ts'
 import type { SaslLogin } from '../connection/sasl-login.ts'
 import type { ClientAccess } from '../connection/secured-network.ts'
 import { invalidProperty, type PropertyReader } from './property-reader.ts'

@@ -3,14 +3,20 @@
  * records before the requested offset are skipped. With `readCommitted`, records of aborted transactions are also
  * skipped. Messages in the formats v0 and v1 are read as batches too.
  */
-import { KIB } from '../../base/units.ts'
-import { AbortedTransactionFilter } from '../../protocol/aborted-transactions.ts'
-import { decompressInPool } from '../../protocol/compression/decompress-in-pool.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '../../protocol/legacy-messages.ts'
-import type { RecordView } from '../../protocol/record.ts'
-import { BATCH_HEADER_BYTES, type BatchHeader, isCrcValid } from '../../protocol/record-batch.ts'
-import { BatchRecordReader } from '../../protocol/record-batch-records.ts'
+import { KIB } from '../../base/index.ts'
+import {
+  AbortedTransactionFilter,
+  BATCH_HEADER_BYTES,
+  type BatchHeader,
+  BatchRecordReader,
+  decompressInPool,
+  isCrcValid,
+  KafkaError,
+  type LegacyEntry,
+  openLegacyEntry,
+  type RecordView,
+  splitLogEntries,
+} from '../../protocol/index.ts'
 import type { FetchedPartition, Isolation } from '../client-types.ts'
 
 /**

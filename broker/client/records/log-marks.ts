@@ -5,7 +5,7 @@
  * Java's consumer compares leader epochs (KIP-320). Loupe compares batch headers, because a restored broker uses its epochs again.
  * Two logs that have the same batch at an offset count as equal up to there, so a binary search finds where they part.
  */
-import type { BatchHeader } from '../../protocol/record-batch.ts'
+import type { BatchHeader } from '../../protocol/index.ts'
 
 /** Beyond this, every second of the older marks is dropped. A reader may then repeat records, but misses none. */
 const MAX_MARKS = 128

@@ -1,6 +1,5 @@
 /** Runs the checks of `LogMarks` for a `RecordReader`: decides when a log is in doubt, and reads the answers to the probes. */
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { tryReadBatchHeader } from '../../protocol/record-batch.ts'
+import { KafkaError, tryReadBatchHeader } from '../../protocol/index.ts'
 import type { FetchedPartition } from '../client-types.ts'
 import type { BatchMark, LogMarks } from './log-marks.ts'
 

@@ -1,4 +1,4 @@
-import type { RecordView } from '../../protocol/record.ts'
+import type { RecordView } from '../../protocol/index.ts'
 import type { TopicPartition } from '../client-types.ts'
 import type {
   BatchFilter,

@@ -1,4 +1,4 @@
-import { ChangeNotifier } from '../../base/change-notifier.ts'
+import { ChangeNotifier } from '../../base/index.ts'
 import type { TopicPartition } from '../client-types.ts'
 import type { PartitionReader } from './partition-reader.ts'
 import type { ReadFailure, RecordReaderOptions, RecordSource } from './reader-options.ts'

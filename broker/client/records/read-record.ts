@@ -1,5 +1,4 @@
-import type { RecordView } from '../../protocol/record.ts'
-import type { BatchHeader } from '../../protocol/record-batch.ts'
+import type { BatchHeader, RecordView } from '../../protocol/index.ts'
 import type { CallOptions, TopicPartition } from '../client-types.ts'
 import { pollRanges } from './poll-ranges.ts'
 import type { RecordReaderOptions, RecordSource } from './reader-options.ts'

@@ -1,7 +1,6 @@
 /** What a `RecordReader` reads from, and how. */
-import type { Clock } from '../../base/clock.ts'
-import type { Random } from '../../base/random.ts'
-import type { KafkaError } from '../../protocol/kafka-error.ts'
+import type { Clock, Random } from '../../base/index.ts'
+import type { KafkaError } from '../../protocol/index.ts'
 import type { Admin } from '../admin/admin.ts'
 import type {
   CallOptions,

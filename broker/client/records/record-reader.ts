@@ -6,12 +6,8 @@
  * fetches are retried. The reader does not start fetches by itself: the caller must call `sendFetches` after each
  * `onChange` callback.
  */
-import type { CancelTimer } from '../../base/clock.ts'
-import { partitionKey } from '../../base/partition-key.ts'
-import { MIB } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { tryReadBatchHeader } from '../../protocol/record-batch.ts'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../protocol/special-timestamps.ts'
+import { type CancelTimer, MIB, partitionKey } from '../../base/index.ts'
+import { EARLIEST_TIMESTAMP, KafkaError, LATEST_TIMESTAMP, tryReadBatchHeader } from '../../protocol/index.ts'
 import type { FetchedPartition, Isolation, TopicMetadata, TopicPartition } from '../client-types.ts'
 import { isKafkaError, MISSING_TOPIC_ERRORS, STALE_METADATA_ERRORS, UnreachableError } from '../failures.ts'
 import { backoffMs, MAX_BACKOFF_MS } from '../retry.ts'

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import http from 'node:http'
 import { expect, it, onTestFinished } from 'vitest'
 import { parseVendorKey } from '../../data/serde/vendor-frame.ts'
-import { systemRuntime } from '../../index.ts'
+import { systemRuntime } from '../../system/index.ts'
 import { fetchApicurioSchema } from './apicurio-client.ts'
 
 type Answers = Readonly<Record<string, readonly [number, unknown]>>

@@ -1,12 +1,14 @@
 /** Reads schemas by Apicurio's own ids, which its Confluent API does not know. */
 import { z } from 'zod'
-import { fieldsOf } from '../../base/objects.ts'
-import type { SchemaType } from '../../data/serde/schema-source.ts'
-import { isJson } from '../../data/serde/text-decoder.ts'
-import type { VendorFrame } from '../../data/serde/vendor-frame.ts'
-import type { HttpEndpoint } from '../../system/http/http-client.ts'
-import { ServiceClient, type ServiceRuntime } from '../../system/http/service-client.ts'
-import { nullIfStatus, ServiceError } from '../../system/http/service-error.ts'
+import { fieldsOf } from '../../base/index.ts'
+import { isJson, type SchemaType, type VendorFrame } from '../../data/serde/index.ts'
+import {
+  type HttpEndpoint,
+  nullIfStatus,
+  ServiceClient,
+  ServiceError,
+  type ServiceRuntime,
+} from '../../system/index.ts'
 import { toApicurioUrl } from './apicurio-url.ts'
 import { rankSubject } from './find-schemas-in-topic.ts'
 import { toProxyOutage } from './proxy-outage.ts'

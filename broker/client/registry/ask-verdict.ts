@@ -1,6 +1,6 @@
 /** Asks a registry whether it would accept a schema. Each registry has its own rules, so only its answer counts. */
 import { z } from 'zod'
-import { findServiceError, nullIfStatus } from '../../system/http/service-error.ts'
+import { findServiceError, nullIfStatus } from '../../system/index.ts'
 import { type RegistryClient, subjectPath } from './registry-client.ts'
 import type { SubjectSettings } from './subject-settings.ts'
 import { toSchemaBody, type WholeSchema } from './whole-schema.ts'

@@ -6,8 +6,8 @@
 import { CelScalar, celFunc, celMethod, celUint, objectType } from '@bufbuild/cel'
 import { create, fromJson } from '@bufbuild/protobuf'
 import { type Timestamp, TimestampSchema } from '@bufbuild/protobuf/wkt'
-import { DAY_MS } from '../../base/units.ts'
-import { shiftDecimal } from '../../data/serde/values/decimal.ts'
+import { DAY_MS } from '../../base/index.ts'
+import { shiftDecimal } from '../../data/serde/index.ts'
 
 const { DOUBLE, INT, STRING, UINT } = CelScalar
 const TIMESTAMP = objectType(TimestampSchema)

@@ -15,7 +15,7 @@ import {
   powerOfTen,
   type Rounding,
   shiftDecimal,
-} from '../../data/serde/values/decimal.ts'
+} from '../../data/serde/index.ts'
 
 const { BOOL, DOUBLE, DYN, INT, STRING } = CelScalar
 const MAP = mapType(DYN, DYN)

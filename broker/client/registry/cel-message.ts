@@ -3,14 +3,19 @@ import { type CelInput, celMap, celUint } from '@bufbuild/cel'
 import { create } from '@bufbuild/protobuf'
 import { DurationSchema, TimestampSchema } from '@bufbuild/protobuf/wkt'
 import protobuf from 'protobufjs'
-import { fieldsOf } from '../../base/objects.ts'
-import { type JsonNode, parseJsonNode } from '../../data/json/json-node.ts'
-import { openAvroCodec, parseAvroSchema } from '../../data/serde/avro/avro-codec.ts'
-import { type AvroType, nameOfType } from '../../data/serde/avro/avro-type.ts'
-import { readMessageType } from '../../data/serde/protobuf/message-indexes.ts'
-import { parseProtoFile } from '../../data/serde/protobuf/parse-protobuf.ts'
-import type { SchemaText } from '../../data/serde/schema-codec.ts'
-import { Decimal, shiftDecimal } from '../../data/serde/values/decimal.ts'
+import { fieldsOf } from '../../base/index.ts'
+import { type JsonNode, parseJsonNode } from '../../data/index.ts'
+import {
+  type AvroType,
+  Decimal,
+  nameOfType,
+  openAvroCodec,
+  parseAvroSchema,
+  parseProtoFile,
+  readMessageType,
+  type SchemaText,
+  shiftDecimal,
+} from '../../data/serde/index.ts'
 import { toCelDecimal } from './cel-decimals.ts'
 
 /** Returns the reader for payloads without a frame. */

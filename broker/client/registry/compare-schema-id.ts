@@ -1,5 +1,5 @@
-import type { SchemaText } from '../../data/serde/schema-codec.ts'
-import { nullIfNotFound } from '../../system/http/service-error.ts'
+import type { SchemaText } from '../../data/serde/index.ts'
+import { nullIfNotFound } from '../../system/index.ts'
 import { findSchemasOfId } from './find-schemas-of-id.ts'
 import type { RegistryClient } from './registry-client.ts'
 

@@ -3,9 +3,9 @@
  * subjects of the id in each context, because a dead letter or a record of TopicRecordNameStrategy can belong to another context.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { formatNames } from '../../data/text/format-names.ts'
-import type { SchemaIdOrGuid } from '../../protocol/schema-frame.ts'
-import { findServiceError, nullIfNotFound, nullIfStatus } from '../../system/http/service-error.ts'
+import { formatNames } from '../../data/index.ts'
+import type { SchemaIdOrGuid } from '../../protocol/index.ts'
+import { findServiceError, nullIfNotFound, nullIfStatus } from '../../system/index.ts'
 import { findSchemasOfId, type SchemaOfId, toDistinct } from './find-schemas-of-id.ts'
 import { findSubject } from './find-subject.ts'
 import type { IdLookup, RegistryClient } from './registry-client.ts'

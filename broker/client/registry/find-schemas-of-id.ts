@@ -1,7 +1,7 @@
 /** Each context has its own ids, so the same id can mean another schema under another subject. */
 import { isDeepStrictEqual } from 'node:util'
-import type { SchemaIdOrGuid } from '../../protocol/schema-frame.ts'
-import { nullIfNotFound, nullIfStatus } from '../../system/http/service-error.ts'
+import type { SchemaIdOrGuid } from '../../protocol/index.ts'
+import { nullIfNotFound, nullIfStatus } from '../../system/index.ts'
 import type { RegistryClient, ResolvedSchema } from './registry-client.ts'
 import { parseSubject } from './subject-name.ts'
 

@@ -1,6 +1,6 @@
 /** Finds the subject of a topic as Confluent's newer serializers do: by its association, or else by its name. */
 import { z } from 'zod'
-import { findServiceError, ServiceError } from '../../system/http/service-error.ts'
+import { findServiceError, ServiceError } from '../../system/index.ts'
 import type { RegistryClient } from './registry-client.ts'
 
 const Associations = z.array(z.object({ subject: z.string(), resourceNamespace: z.string().nullish() }))

@@ -3,9 +3,8 @@
  * whole, or lack it. The result can therefore lack subjects, but a subject in it has all requested versions.
  */
 import { z } from 'zod'
-import { fieldsOf } from '../../base/objects.ts'
-import { MIB } from '../../base/units.ts'
-import { findServiceError } from '../../system/http/service-error.ts'
+import { fieldsOf, MIB } from '../../base/index.ts'
+import { findServiceError } from '../../system/index.ts'
 import type { RegistryClient } from './registry-client.ts'
 import { qualifyReferences } from './subject-name.ts'
 import { type RegisteredVersion, VersionReply } from './whole-schema.ts'

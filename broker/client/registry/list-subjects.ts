@@ -1,6 +1,6 @@
 /** Lists the subjects of a registry. Registries page this list, return it whole, or cut it off without a word. */
 import { z } from 'zod'
-import { nullIfStatus } from '../../system/http/service-error.ts'
+import { nullIfStatus } from '../../system/index.ts'
 import type { RegistryClient } from './registry-client.ts'
 
 const PAGE_SIZE = 10_000

@@ -1,5 +1,5 @@
 /** Compares the parts of a registry's objects that can have any fields: rules, metadata and settings. */
-import { fieldsOf } from '../../base/objects.ts'
+import { fieldsOf } from '../../base/index.ts'
 
 /** Fields by the registry's names. */
 export type OpenFields = Readonly<Record<string, unknown>>

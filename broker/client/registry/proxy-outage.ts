@@ -1,4 +1,4 @@
-import { ServiceError } from '../../system/http/service-error.ts'
+import { ServiceError } from '../../system/index.ts'
 
 const BAD_GATEWAY = 502
 

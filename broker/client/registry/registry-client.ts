@@ -1,18 +1,19 @@
 /** The only client of the Confluent Schema Registry REST API. Other registries implement the same API. */
 import { z } from 'zod'
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { Clock } from '../../base/clock.ts'
-import type { SchemaText } from '../../data/serde/schema-codec.ts'
-import type { SchemaIdOrGuid } from '../../protocol/schema-frame.ts'
-import type { HttpEndpoint } from '../../system/http/http-client.ts'
-import { RequestPacer } from '../../system/http/request-pacer.ts'
+import { BoundedCache, type Clock } from '../../base/index.ts'
+import type { SchemaText } from '../../data/serde/index.ts'
+import type { SchemaIdOrGuid } from '../../protocol/index.ts'
 import {
+  type HttpEndpoint,
+  nullIfNotFound,
+  nullIfStatus,
   type Refusal,
+  RequestPacer,
   ServiceClient,
+  ServiceError,
   type ServiceOptions,
   type ServiceRuntime,
-} from '../../system/http/service-client.ts'
-import { nullIfNotFound, nullIfStatus, ServiceError } from '../../system/http/service-error.ts'
+} from '../../system/index.ts'
 import { isApicurioUrl, toApicurioUrl } from './apicurio-url.ts'
 import type { OpenFields } from './open-fields.ts'
 import { toProxyOutage } from './proxy-outage.ts'

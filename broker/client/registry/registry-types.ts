@@ -1,6 +1,6 @@
 /** The registry's data types. Their names follow Confluent's REST API. */
 import { z } from 'zod'
-import { COMPATIBILITY_LEVELS } from '../../model/compatibility-levels.ts'
+import { COMPATIBILITY_LEVELS } from '../../model/index.ts'
 
 /** The values of `schemaType`. */
 export const SCHEMA_TYPES = ['AVRO', 'JSON', 'PROTOBUF'] as const

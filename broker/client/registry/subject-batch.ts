@@ -3,7 +3,7 @@
  * that request does not return is read singly. A batch serves one job, because it keeps every answer.
  */
 import { z } from 'zod'
-import { nullIfNotFound } from '../../system/http/service-error.ts'
+import { nullIfNotFound } from '../../system/index.ts'
 import { listSchemas, nullIfFailed, type SubjectVersion, withSubject } from './list-schemas.ts'
 import type { RegistryClient } from './registry-client.ts'
 import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from './subject-name.ts'

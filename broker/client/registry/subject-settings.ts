@@ -1,7 +1,7 @@
 /** Reads and writes all settings of a subject. The subject null stands for the whole registry. */
 import { z } from 'zod'
-import { COMPATIBILITY_LEVELS } from '../../model/compatibility-levels.ts'
-import { nullIfNotFound, nullIfStatus } from '../../system/http/service-error.ts'
+import { COMPATIBILITY_LEVELS } from '../../model/index.ts'
+import { nullIfNotFound, nullIfStatus } from '../../system/index.ts'
 import { listLostFields, type OpenFields, withoutFields } from './open-fields.ts'
 import type { RegistryClient } from './registry-client.ts'
 

@@ -1,6 +1,6 @@
 /** Reads, finds and adds whole versions of a subject. Many registries accept rules and metadata, and then drop them. */
 import { z } from 'zod'
-import { nullIfNotFound, nullIfStatus } from '../../system/http/service-error.ts'
+import { nullIfNotFound, nullIfStatus } from '../../system/index.ts'
 import { listLostFields, withoutFields } from './open-fields.ts'
 import { type RegistryClient, subjectPath } from './registry-client.ts'
 import {

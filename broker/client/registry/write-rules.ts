@@ -2,8 +2,8 @@
  * The rules of a data contract that a serializer must execute, such as ENCRYPT. Loupe evaluates CEL conditions. With
  * any other rule, each writer refuses the schema, unless the user has named the rule.
  */
-import { fieldsOf } from '../../base/objects.ts'
-import type { SchemaCodec, SchemaText } from '../../data/serde/schema-codec.ts'
+import { fieldsOf } from '../../base/index.ts'
+import type { SchemaCodec, SchemaText } from '../../data/serde/index.ts'
 
 /** A mode that is not in this list counts as a write, because a wrong guess would publish clear text. */
 const MODES_WITHOUT_WRITE: ReadonlySet<unknown> = new Set(['READ', 'UPGRADE', 'DOWNGRADE', 'UPDOWN'])

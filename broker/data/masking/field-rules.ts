@@ -2,7 +2,7 @@
  * Matches the names and paths of masking rules, which apply at any depth. A walk through a value passes each field to `enter`,
  * with all names that the field has, and gives the resulting place to the fields inside it.
  */
-import { BoundedCache } from '../../base/bounded-cache.ts'
+import { BoundedCache } from '../../base/index.ts'
 import { compileWordPattern, isWordPattern, splitWords, type Words } from './word-pattern.ts'
 
 /** The steps of rules that a walk has reached. */

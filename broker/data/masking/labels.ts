@@ -3,7 +3,7 @@
  * place that decides what a pair is: JSON, XML, other text and Connect's structs all pass their members to `findLabels`.
  * It knows the names that pairs are built from, and no words of any business.
  */
-import { BoundedCache } from '../../base/bounded-cache.ts'
+import { BoundedCache } from '../../base/index.ts'
 import type { JsonType } from '../paths/json-outline.ts'
 import { isSecretSetting } from '../text/config-secrets.ts'
 

@@ -5,7 +5,7 @@
  */
 
 import { RE2JS } from 're2js'
-import { describeError } from '../../base/logger.ts'
+import { describeError } from '../../base/index.ts'
 import { findJsonRoot } from '../paths/json-outline.ts'
 import { type DeclaredNames, ValueView } from '../paths/value-view.ts'
 import type { InnerParts } from '../serde/inner-bytes.ts'

@@ -5,7 +5,7 @@
  * for each byte, so a string that could be both gets a mark (`byte-marks.ts`).
  */
 import { isUtf8 } from 'node:buffer'
-import { isObject } from '../../base/objects.ts'
+import { isObject } from '../../base/index.ts'
 import { type JsonNode, parseJsonNode } from '../json/json-node.ts'
 import { BYTE_MARKS, type ByteMark } from '../paths/byte-marks.ts'
 import { PayloadError } from '../payload-error.ts'

@@ -1,7 +1,7 @@
 /** Codecs for the payloads of AWS Glue and Apicurio. Unlike the others, they read and write the frame too. */
 import zlib from 'node:zlib'
 import protobuf from 'protobufjs'
-import type { SchemaIdOrGuid } from '../../protocol/schema-frame.ts'
+import type { SchemaIdOrGuid } from '../../protocol/index.ts'
 import { PayloadError } from '../payload-error.ts'
 import { parseAvroSchema, withLength } from './avro/avro-codec.ts'
 import { inflatePayload } from './formats/gzip.ts'

@@ -11,8 +11,7 @@
  *
  * Apicurio 3 frames binary Avro and JSON like Confluent, so these need no vendor key.
  */
-import type { RecordHeader } from '../../protocol/record.ts'
-import { formatGuid, type SchemaIdOrGuid } from '../../protocol/schema-frame.ts'
+import { formatGuid, type RecordHeader, type SchemaIdOrGuid } from '../../protocol/index.ts'
 import { PayloadError } from '../payload-error.ts'
 
 const GLUE_VERSION = 3

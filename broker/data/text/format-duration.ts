@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../base/units.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../base/index.ts'
 
 /** Formats `252000` as `4 min 12 s`. Shows the two largest units. Durations below a second are in `ms`. */
 export function formatDuration(ms: number): string {

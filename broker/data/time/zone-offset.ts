@@ -2,7 +2,7 @@
  * Converts between instants and the wall clock of a time zone, with the rules of `Intl`.
  * Queries call it for each record, and luxon and Temporal's polyfill take 35 times as long (ADR 40).
  */
-import { DAY_MS } from '../../base/units.ts'
+import { DAY_MS } from '../../base/index.ts'
 
 const MAX_CACHED_DAYS = 20_000
 

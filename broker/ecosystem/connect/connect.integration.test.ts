@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { startConnect } from '../../index.ts'
+import { startConnect } from '../../launch/index.ts'
 import {
   type ConnectFixture,
   callConnect,

@@ -1,13 +1,10 @@
 /** The errors of connectors, converters and transforms. Their names follow those of Kafka Connect's exceptions. */
 
-import { describeError } from '../../base/logger.ts'
-import { NetworkError } from '../../base/network.ts'
-import { fieldsOf } from '../../base/objects.ts'
-import { PayloadError } from '../../data/payload-error.ts'
-import { ConnectError } from '../../data/serde/model/data-error.ts'
-import { quoteForeign } from '../../data/text/quoted-text.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { ServiceError } from '../../system/http/service-error.ts'
+import { describeError, fieldsOf, NetworkError } from '../../base/index.ts'
+import { PayloadError, quoteForeign } from '../../data/index.ts'
+import { ConnectError } from '../../data/serde/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import { ServiceError } from '../../system/index.ts'
 
 /** The cause can end by itself, like a server that is down. The task starts again at its committed offsets. */
 export class RetriableError extends ConnectError {

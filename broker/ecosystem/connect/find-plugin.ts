@@ -1,5 +1,5 @@
 /** Resolves the class names in configs. */
-import { ADD_PLUGIN_PHRASES, TRACE_PHRASES } from '../../model/fixed-phrases.ts'
+import { ADD_PLUGIN_PHRASES, TRACE_PHRASES } from '../../model/index.ts'
 import { ConfigError, UnsupportedError } from './errors.ts'
 import type { Plugin, PluginsByType } from './plugin.ts'
 

@@ -1,6 +1,5 @@
-import { DataError } from '../../data/serde/model/data-error.ts'
-import type { SearchLimiter } from '../../data/serde/values/java-regex.ts'
-import { limitCalls } from '../../system/threads/time-limit.ts'
+import { DataError, type SearchLimiter } from '../../data/serde/index.ts'
+import { limitCalls } from '../../system/index.ts'
 
 const SEARCH_LIMIT_MS = 1_000
 

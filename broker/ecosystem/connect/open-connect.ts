@@ -1,12 +1,10 @@
 /** Starts Kafka Connect in this thread: its worker and its REST API. */
 
-import { MIB } from '../../base/units.ts'
-import { KafkaClient } from '../../client/library.ts'
-import { ConnectError } from '../../data/serde/model/data-error.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { HttpError } from '../../system/http/http-error.ts'
-import type { HttpRoute } from '../../system/http/http-routes.ts'
-import { openHttpServer } from '../../system/http/http-server.ts'
+import { MIB } from '../../base/index.ts'
+import { KafkaClient } from '../../client/index.ts'
+import { ConnectError } from '../../data/serde/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import { HttpError, type HttpRoute, openHttpServer } from '../../system/index.ts'
 import type { OpenService, ServiceContext } from '../service.ts'
 import { ServiceGuard } from '../service-guard.ts'
 import { JavaWorker } from './java/java-worker.ts'

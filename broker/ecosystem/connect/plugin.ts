@@ -1,12 +1,8 @@
 /** The interface of connectors, converters, transforms and predicates. Built-in plugins and those of users share it. */
-import type { Clock } from '../../base/clock.ts'
-import type { Int64 } from '../../base/int64.ts'
-import type { Network } from '../../base/network.ts'
-import type { Random } from '../../base/random.ts'
-import type { BatchRecord, KafkaClient, MappedProperties } from '../../client/library.ts'
-import type { PackedRecords } from '../../client/producer/packed-records.ts'
-import type { Data } from '../../data/serde/model/schema.ts'
-import type { HttpEndpoint } from '../../system/http/http-client.ts'
+import type { Clock, Int64, Network, Random } from '../../base/index.ts'
+import type { BatchRecord, KafkaClient, MappedProperties, PackedRecords } from '../../client/index.ts'
+import type { Data } from '../../data/serde/index.ts'
+import type { HttpEndpoint } from '../../system/index.ts'
 import type { Config, SettingDefinition, Settings } from './settings.ts'
 
 /** A header of a record. */

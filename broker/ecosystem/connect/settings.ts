@@ -1,8 +1,7 @@
 /** Defines, checks and reads the settings of plugins. A definition also drives validation over REST and the form. */
 
-import { describeError } from '../../base/logger.ts'
-import { JavaRegex } from '../../data/serde/values/java-regex.ts'
-import { compileTimePattern, type TimePattern } from '../../data/serde/values/time-pattern.ts'
+import { describeError } from '../../base/index.ts'
+import { compileTimePattern, JavaRegex, type TimePattern } from '../../data/serde/index.ts'
 import { ConfigError } from './errors.ts'
 import { limitSearches } from './limit-searches.ts'
 

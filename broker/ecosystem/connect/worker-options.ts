@@ -1,5 +1,5 @@
 /** The options of a Connect worker. They are plain data, because they are sent to its threads and processes. */
-import type { HttpEndpoint } from '../../system/http/http-client.ts'
+import type { HttpEndpoint } from '../../system/index.ts'
 import type { Config } from './settings.ts'
 
 /** The header in which the app sends `ConnectOptions.appToken`. */

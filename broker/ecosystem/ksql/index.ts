@@ -24,3 +24,4 @@ export async function loadTestRunner() {
   const { loadFunctionFolder } = await import('./functions/function-folder.ts')
   return { runTestScript, loadFunctionFolder }
 }
+export type { KsqlOptions } from './server/server-options.ts'

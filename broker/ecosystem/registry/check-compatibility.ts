@@ -1,6 +1,6 @@
 /** Checks a new schema against the existing versions of a subject, according to a compatibility level. */
 
-import type { CompatibilityLevel } from '../../model/compatibility-levels.ts'
+import type { CompatibilityLevel } from '../../model/index.ts'
 import type { Incompatibility } from './formats/schema-format.ts'
 
 /** A reason why the new schema is incompatible with one of the existing versions. */

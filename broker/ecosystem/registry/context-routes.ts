@@ -1,8 +1,7 @@
 /** The routes under `/contexts`. */
 
-import { DEFAULT_CONTEXT, qualifySubject } from '../../client/registry/subject-name.ts'
-import type { HttpRequest } from '../../system/http/http-request.ts'
-import type { HttpRoute } from '../../system/http/http-routes.ts'
+import { DEFAULT_CONTEXT, qualifySubject } from '../../client/index.ts'
+import type { HttpRequest, HttpRoute } from '../../system/index.ts'
 import type { Registry } from './registry.ts'
 import { paginate, reply } from './registry-reply.ts'
 

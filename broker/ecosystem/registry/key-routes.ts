@@ -1,8 +1,7 @@
 /** The DEK API, for field encryption in clients. A key is never overwritten, because records depend on it. */
 import type { z } from 'zod'
-import type { Clock } from '../../base/clock.ts'
-import type { HttpRequest } from '../../system/http/http-request.ts'
-import type { HttpRoute } from '../../system/http/http-routes.ts'
+import type { Clock } from '../../base/index.ts'
+import type { HttpRequest, HttpRoute } from '../../system/index.ts'
 import { Dek, EntryName, Kek, readBody } from './registry-entries.ts'
 import { RegistryError } from './registry-error.ts'
 import { isQueryFlagSet, paginate, reply } from './registry-reply.ts'

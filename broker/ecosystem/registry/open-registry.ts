@@ -1,10 +1,7 @@
 /** Starts the schema registry in this thread. */
-import { MIB } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { HttpError } from '../../system/http/http-error.ts'
-import { jsonReply } from '../../system/http/http-reply.ts'
-import type { HttpRoute } from '../../system/http/http-routes.ts'
-import { openHttpServer } from '../../system/http/http-server.ts'
+import { MIB } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import { HttpError, type HttpRoute, jsonReply, openHttpServer } from '../../system/index.ts'
 import type { OpenService, ServiceContext } from '../service.ts'
 import { ServiceGuard } from '../service-guard.ts'
 import { associationRoutes } from './association-routes.ts'

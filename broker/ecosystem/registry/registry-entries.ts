@@ -1,7 +1,6 @@
 /** Associations and encryption keys. They are stored in `_schemas`, under a key type that other registries skip. */
 import { z } from 'zod'
-import { HttpError } from '../../system/http/http-error.ts'
-import type { HttpRequest } from '../../system/http/http-request.ts'
+import { HttpError, type HttpRequest } from '../../system/index.ts'
 
 /** The name of a key, a subject or a resource. */
 export const EntryName = z.string().min(1).max(1_024)

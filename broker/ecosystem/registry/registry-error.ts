@@ -1,5 +1,5 @@
 /** The errors of Confluent's REST API: each has an HTTP status and a more specific error code. */
-import { HttpError } from '../../system/http/http-error.ts'
+import { HttpError } from '../../system/index.ts'
 
 const HTTP_STATUS_BY_ERROR_CODE = {
   40301: 403,

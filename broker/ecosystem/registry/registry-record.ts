@@ -3,13 +3,8 @@
  * records that this registry writes, and vice versa.
  */
 import { z } from 'zod'
-import { tryParseJson } from '../../base/objects.ts'
-import {
-  MODES,
-  RegistryConfig,
-  type RegistryMode,
-  StoredSchema,
-} from '../../client/registry/registry-types.ts'
+import { tryParseJson } from '../../base/index.ts'
+import { MODES, RegistryConfig, type RegistryMode, StoredSchema } from '../../client/index.ts'
 import { RegistryEntry } from './registry-entries.ts'
 
 const SubjectKey = z.object({ subject: z.string().nullish() })

@@ -1,9 +1,7 @@
 /** Helpers that read the query parameters of registry requests and create responses. */
 
-import type { StoredSchema } from '../../client/registry/registry-types.ts'
-import { schemaGuid } from '../../client/registry/schema-guid.ts'
-import { type HttpReply, jsonReply } from '../../system/http/http-reply.ts'
-import type { HttpRequest } from '../../system/http/http-request.ts'
+import { type StoredSchema, schemaGuid } from '../../client/index.ts'
+import { type HttpReply, type HttpRequest, jsonReply } from '../../system/index.ts'
 
 const CONTENT_TYPE_HEADER = { 'content-type': 'application/vnd.schemaregistry.v1+json' }
 

@@ -1,10 +1,15 @@
 /** The REST API of Confluent's registry. */
 
 import { z } from 'zod'
-import { SCHEMA_TYPES, SchemaInput, type StoredSchema } from '../../client/registry/registry-types.ts'
-import { normalizeSubject, parseSubject, qualifyReferences } from '../../client/registry/subject-name.ts'
-import type { HttpRequest } from '../../system/http/http-request.ts'
-import type { HttpRoute } from '../../system/http/http-routes.ts'
+import {
+  normalizeSubject,
+  parseSubject,
+  qualifyReferences,
+  SCHEMA_TYPES,
+  SchemaInput,
+  type StoredSchema,
+} from '../../client/index.ts'
+import type { HttpRequest, HttpRoute } from '../../system/index.ts'
 import { contextRoutes } from './context-routes.ts'
 import { formatProblem, type Registry } from './registry.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'

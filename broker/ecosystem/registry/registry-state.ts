@@ -1,13 +1,15 @@
 /** The in-memory state of the registry, replayed from the `_schemas` topic. */
 
-import type { RegistryConfig, RegistryMode, StoredSchema } from '../../client/registry/registry-types.ts'
 import {
   DEFAULT_CONTEXT,
   isRetiredSubject,
   normalizeSubject,
   parseSubject,
-} from '../../client/registry/subject-name.ts'
-import type { CompatibilityLevel } from '../../model/compatibility-levels.ts'
+  type RegistryConfig,
+  type RegistryMode,
+  type StoredSchema,
+} from '../../client/index.ts'
+import type { CompatibilityLevel } from '../../model/index.ts'
 import { type RegistryEntry } from './registry-entries.ts'
 import type { RegistryChange } from './registry-record.ts'
 

@@ -1,19 +1,17 @@
 /** Registers, looks up and deletes subjects and schemas. The behaviour follows Confluent's registry. */
 
 import {
-  type RegistryConfig,
-  SCHEMA_TYPES,
-  type SchemaInput,
-  type StoredSchema,
-} from '../../client/registry/registry-types.ts'
-import { schemaGuid } from '../../client/registry/schema-guid.ts'
-import {
   isRetiredSubject,
   normalizeSubject,
   parseSubject,
   qualifyReferences,
   qualifySubject,
-} from '../../client/registry/subject-name.ts'
+  type RegistryConfig,
+  SCHEMA_TYPES,
+  type SchemaInput,
+  type StoredSchema,
+  schemaGuid,
+} from '../../client/index.ts'
 import { type CompareSchemas, checkCompatibility, type VersionProblem } from './check-compatibility.ts'
 import type { ParsedSchema } from './formats/schema-format.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'

@@ -1,10 +1,10 @@
-import type { Reference } from '../../client/registry/registry-types.ts'
 import {
   formerSubjectOf,
   parseSubject,
   qualifySubject,
   RETIRED_SUBJECT,
-} from '../../client/registry/subject-name.ts'
+  type Reference,
+} from '../../client/index.ts'
 import type { RegistryState } from './registry-state.ts'
 
 /**

@@ -1,7 +1,6 @@
 /** Decides when two schemas are the same, and so share an id. */
 
-import { type SchemaInput, type StoredSchema } from '../../client/registry/registry-types.ts'
-import { parseSubject } from '../../client/registry/subject-name.ts'
+import { parseSubject, type SchemaInput, type StoredSchema } from '../../client/index.ts'
 import type { ParsedSchema } from './formats/schema-format.ts'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryState } from './registry-state.ts'

@@ -6,15 +6,16 @@
  */
 
 import pLimit from 'p-limit'
-import { backoffMs } from '../../base/backoff.ts'
-import { delay } from '../../base/clock.ts'
-import type { Logger } from '../../base/logger.ts'
-import { MIB } from '../../base/units.ts'
-import { type CompactedTopicReader, KafkaClient, type KafkaClientOptions } from '../../client/library.ts'
-import type { TransactionalProducer } from '../../client/producer/producer-types.ts'
-import type { CompatibilityLevel } from '../../model/compatibility-levels.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { Acl } from '../../security/acl.ts'
+import { backoffMs, delay, type Logger, MIB } from '../../base/index.ts'
+import {
+  type CompactedTopicReader,
+  KafkaClient,
+  type KafkaClientOptions,
+  type TransactionalProducer,
+} from '../../client/index.ts'
+import type { CompatibilityLevel } from '../../model/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import type { Acl } from '../../security/index.ts'
 import { decodeChange, encodeChange, type RegistryChange } from './registry-record.ts'
 import { RegistryState } from './registry-state.ts'
 

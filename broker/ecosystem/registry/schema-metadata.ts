@@ -4,9 +4,8 @@
  */
 
 import { z } from 'zod'
-import { isObject } from '../../base/objects.ts'
-import { toComparable } from '../../client/registry/open-fields.ts'
-import type { RegistryConfig, SchemaInput } from '../../client/registry/registry-types.ts'
+import { isObject } from '../../base/index.ts'
+import { type RegistryConfig, type SchemaInput, toComparable } from '../../client/index.ts'
 import { RegistryError } from './registry-error.ts'
 import type { TagRequest } from './tags/schema-tags.ts'
 

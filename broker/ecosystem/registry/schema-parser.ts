@@ -1,9 +1,8 @@
 /** Parses schemas with their references, and caches the results. */
 
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { Reference, SchemaInput, StoredSchema } from '../../client/registry/registry-types.ts'
-import { qualifyReferences } from '../../client/registry/subject-name.ts'
-import { InvalidSchemaError, type ReferencedSchema } from '../../data/serde/schema-source.ts'
+import { BoundedCache } from '../../base/index.ts'
+import { qualifyReferences, type Reference, type SchemaInput, type StoredSchema } from '../../client/index.ts'
+import { InvalidSchemaError, type ReferencedSchema } from '../../data/serde/index.ts'
 import {
   type CompatibilityPolicy,
   describeTypeChange,

@@ -1,10 +1,8 @@
 /** The `/config` and `/mode` routes, which read and change global, context and subject settings. */
 import { z } from 'zod'
-import { MODES, RegistryConfig } from '../../client/registry/registry-types.ts'
-import { normalizeSubject, parseSubject } from '../../client/registry/subject-name.ts'
-import { COMPATIBILITY_LEVELS } from '../../model/compatibility-levels.ts'
-import type { HttpRequest } from '../../system/http/http-request.ts'
-import type { HttpRoute } from '../../system/http/http-routes.ts'
+import { MODES, normalizeSubject, parseSubject, RegistryConfig } from '../../client/index.ts'
+import { COMPATIBILITY_LEVELS } from '../../model/index.ts'
+import type { HttpRequest, HttpRoute } from '../../system/index.ts'
 import type { Registry } from './registry.ts'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryChange } from './registry-record.ts'

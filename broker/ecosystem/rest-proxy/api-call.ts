@@ -1,10 +1,7 @@
 /** One call of the REST API. The same definition serves the request and describes it in OpenAPI. */
 import { z } from 'zod'
-import type { Clock } from '../../base/clock.ts'
-import { HttpError } from '../../system/http/http-error.ts'
-import type { HttpReply } from '../../system/http/http-reply.ts'
-import type { HttpRequest } from '../../system/http/http-request.ts'
-import type { HttpRoute } from '../../system/http/http-routes.ts'
+import type { Clock } from '../../base/index.ts'
+import { HttpError, type HttpReply, type HttpRequest, type HttpRoute } from '../../system/index.ts'
 import type { Caller } from './callers.ts'
 import { JsonBody } from './json-body.ts'
 import type { Dialect } from './proxy-options.ts'

@@ -1,10 +1,13 @@
 /** One Kafka client for each login, so that the brokers check the caller's own ACLs. */
-import type { Clock } from '../../base/clock.ts'
-import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
-import { KafkaClient, type KafkaClientOptions, type Producer } from '../../client/library.ts'
-import type { RegistryClient } from '../../client/registry/registry-client.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { HttpError } from '../../system/http/http-error.ts'
+import { type Clock, MINUTE_MS, SECOND_MS } from '../../base/index.ts'
+import {
+  KafkaClient,
+  type KafkaClientOptions,
+  type Producer,
+  type RegistryClient,
+} from '../../client/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import { HttpError } from '../../system/index.ts'
 import { SchemaStore } from './schema-store.ts'
 
 const MAX_CALLERS = 256

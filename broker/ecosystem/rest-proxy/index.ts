@@ -3,4 +3,6 @@
  *
  * Each call has one definition, which both serves it and describes it in OpenAPI.
  */
+
+export type { RestProxyOptions } from './proxy-options.ts'
 export { DIALECTS } from './proxy-options.ts'

@@ -1,9 +1,8 @@
 /** Reads the JSON of a request. Keys and values keep their text, so that 64-bit and decimal numbers stay exact. */
 import type { z } from 'zod'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../data/json/json-node.ts'
-import { PayloadError } from '../../data/payload-error.ts'
-import { compactJson } from '../../data/serde/json-text/exact-json.ts'
-import { HttpError } from '../../system/http/http-error.ts'
+import { getJsonProperty, type JsonNode, PayloadError, parseJsonNode } from '../../data/index.ts'
+import { compactJson } from '../../data/serde/index.ts'
+import { HttpError } from '../../system/index.ts'
 
 /** A JSON document that has passed its schema. */
 export class JsonBody<Value> {

@@ -4,11 +4,8 @@
  * only after all in-sync replicas have it.
  */
 
-import { MIB, MINUTE_MS } from '../../base/units.ts'
-import { HttpError } from '../../system/http/http-error.ts'
-import { jsonReply } from '../../system/http/http-reply.ts'
-import type { HttpRoute } from '../../system/http/http-routes.ts'
-import { openHttpServer } from '../../system/http/http-server.ts'
+import { MIB, MINUTE_MS } from '../../base/index.ts'
+import { HttpError, type HttpRoute, jsonReply, openHttpServer } from '../../system/index.ts'
 import type { OpenService, ServiceContext } from '../service.ts'
 import { type ApiCall, jsonCall } from './api-call.ts'
 import { Callers, type FindLogins } from './callers.ts'

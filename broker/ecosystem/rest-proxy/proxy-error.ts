@@ -1,8 +1,7 @@
 /** The errors of the REST proxy, in both dialects. */
 
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
-import { HttpError } from '../../system/http/http-error.ts'
+import { type ErrorName, KafkaError } from '../../protocol/index.ts'
+import { HttpError } from '../../system/index.ts'
 import type { Dialect } from './proxy-options.ts'
 
 /** Confluent's codes. The first three digits are the HTTP status. */

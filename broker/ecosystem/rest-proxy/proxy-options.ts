@@ -1,5 +1,5 @@
 /** The options of the REST proxy. They are plain data, because they are sent to its thread. */
-import type { HttpEndpoint } from '../../system/http/http-client.ts'
+import type { HttpEndpoint } from '../../system/index.ts'
 
 /** Strimzi's Bridge shares the paths of Confluent's v2, but differs in error codes, commits and some answers. */
 export const DIALECTS = ['confluent', 'strimzi'] as const

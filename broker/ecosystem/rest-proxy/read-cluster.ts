@@ -1,12 +1,12 @@
 /** Lookups that v2 and v3 share. Each rejects with an HttpError or a KafkaError. */
-import { delay } from '../../base/clock.ts'
-import { throwFirstError } from '../../client/failures.ts'
-import type {
-  ConfigDescription,
-  PartitionMetadata,
-  TopicMetadata,
-  TopicPartition,
-} from '../../client/library.ts'
+import { delay } from '../../base/index.ts'
+import {
+  type ConfigDescription,
+  type PartitionMetadata,
+  type TopicMetadata,
+  type TopicPartition,
+  throwFirstError,
+} from '../../client/index.ts'
 import type { CallContext } from './api-call.ts'
 import { ProxyError } from './proxy-error.ts'
 

@@ -1,18 +1,24 @@
 /** Finds and registers schemas in the registry, and encodes and decodes with them. */
 
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { Clock } from '../../base/clock.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import { findSubject } from '../../client/registry/find-subject.ts'
-import type { RegistryClient, SubjectSchema } from '../../client/registry/registry-client.ts'
-import { type ConditionCheck, findRuleRefusal, loadConditions } from '../../client/registry/write-rules.ts'
-import { PayloadError } from '../../data/payload-error.ts'
-import { openSchemaCodec } from '../../data/serde/open-schema-codec.ts'
-import type { SchemaCodec, SchemaText } from '../../data/serde/schema-codec.ts'
-import { InvalidSchemaError, type SchemaType } from '../../data/serde/schema-source.ts'
-import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../protocol/schema-frame.ts'
-import { ServiceError } from '../../system/http/service-error.ts'
-import { TimeLimitError, TimeLimiter } from '../../system/threads/time-limit.ts'
+import { BoundedCache, type Clock, SECOND_MS } from '../../base/index.ts'
+import {
+  type ConditionCheck,
+  findRuleRefusal,
+  findSubject,
+  loadConditions,
+  type RegistryClient,
+  type SubjectSchema,
+} from '../../client/index.ts'
+import { PayloadError } from '../../data/index.ts'
+import {
+  InvalidSchemaError,
+  openSchemaCodec,
+  type SchemaCodec,
+  type SchemaText,
+  type SchemaType,
+} from '../../data/serde/index.ts'
+import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../protocol/index.ts'
+import { ServiceError, TimeLimitError, TimeLimiter } from '../../system/index.ts'
 import { encodeStringField } from './encode-string-field.ts'
 import { ProxyError } from './proxy-error.ts'
 

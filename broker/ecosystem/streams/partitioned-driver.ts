@@ -1,4 +1,4 @@
-import { assert, unreachable } from '../../base/assert.ts'
+import { assert, unreachable } from '../../base/index.ts'
 import { OrderPlan } from './order/order-plan.ts'
 import { CLOCK_TOLERANCE_MS } from './order/task-clock.ts'
 import type { TraceHook } from './records.ts'

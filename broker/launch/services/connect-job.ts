@@ -1,10 +1,15 @@
 /** The entry point of a Connect job, as a thread or as a process. The first message is the job, and later ones change a note or stop it. */
 
 import { parentPort } from 'node:worker_threads'
-import { applyNote, runJob, toFailure } from '../../ecosystem/connect/tasks/run-job.ts'
-import type { Job, JobMessage, Note } from '../../ecosystem/connect/tasks/task-messages.ts'
-import { tcpNetwork } from '../../system/runtime/node-network.ts'
-import { trimHeapWhenCalm } from '../../system/threads/trim-heap.ts'
+import {
+  applyNote,
+  type Job,
+  type JobMessage,
+  type Note,
+  runJob,
+  toFailure,
+} from '../../ecosystem/connect/server.ts'
+import { tcpNetwork, trimHeapWhenCalm } from '../../system/index.ts'
 import { createClientRuntime } from '../client-runtime.ts'
 import { type InternalAccess } from '../internal-access.ts'
 import { openClient } from './open-client.ts'

@@ -1,8 +1,7 @@
 /** Starts the jobs of a Connect worker, each in a thread or process. */
-import { describeError } from '../../base/logger.ts'
-import type { LaunchJob } from '../../ecosystem/connect/tasks/task-messages.ts'
-import { launchProcess, launchThread } from '../../system/threads/launch.ts'
-import { CLUSTER_WORKERS } from '../../system/threads/worker-entries.ts'
+import { describeError } from '../../base/index.ts'
+import type { LaunchJob } from '../../ecosystem/connect/server.ts'
+import { CLUSTER_WORKERS, launchProcess, launchThread } from '../../system/index.ts'
 import type { InternalAccess } from '../internal-access.ts'
 
 /** The jobs reach the worker's cluster with `access`. */

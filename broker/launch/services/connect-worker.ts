@@ -1,7 +1,7 @@
 /** The entry point of Kafka Connect's thread. */
 
-import { openConnect } from '../../ecosystem/connect/open-connect.ts'
-import { tcpNetwork } from '../../system/runtime/node-network.ts'
+import { openConnect } from '../../ecosystem/connect/server.ts'
+import { tcpNetwork } from '../../system/index.ts'
 import { createLauncher } from './connect-launcher.ts'
 import { toJavaClientProperties } from './java-client-properties.ts'
 import { openClient } from './open-client.ts'

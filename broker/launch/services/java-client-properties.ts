@@ -1,6 +1,6 @@
 /** Gives the Java worker the login of Loupe's own client. */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
-import { ConnectError } from '../../data/serde/model/data-error.ts'
+import { ConnectError } from '../../data/serde/index.ts'
 import { type InternalAccess } from '../internal-access.ts'
 
 const MODULES = 'org.apache.kafka.common.security'

@@ -1,5 +1,5 @@
-import { KafkaClient } from '../../client/library.ts'
-import type { OpenClient } from '../../ecosystem/connect/tasks/kafka-clients.ts'
+import { KafkaClient } from '../../client/index.ts'
+import type { OpenClient } from '../../ecosystem/connect/server.ts'
 import { createClientRuntime } from '../client-runtime.ts'
 
 /** Creates a client for the cluster that Java properties describe. */

@@ -1,8 +1,7 @@
 /** The entry point of the schema registry's thread. */
 
-import { openRegistry } from '../../ecosystem/registry/open-registry.ts'
-import { createRegistryObserver } from '../../server/applications/observer/registry-observer.ts'
-import { openMatchCounter } from '../../server/node/match-counter.ts'
+import { openRegistry } from '../../ecosystem/registry/server.ts'
+import { createRegistryObserver, openMatchCounter } from '../../server/index.ts'
 import { runService } from './run-service.ts'
 
 /** No node has this id. */

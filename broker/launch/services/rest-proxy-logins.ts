@@ -1,14 +1,10 @@
 /** Turns the `Authorization` header of a caller of the REST proxy into logins at the brokers. */
 
-import type { SaslLogin } from '../../client/connection/sasl-login.ts'
-import type { ClientAccess } from '../../client/connection/secured-network.ts'
-import { RegistryClient } from '../../client/registry/registry-client.ts'
-import type { FindLogins, Login } from '../../ecosystem/rest-proxy/callers.ts'
-import { ProxyError } from '../../ecosystem/rest-proxy/proxy-error.ts'
+import { type ClientAccess, RegistryClient, type SaslLogin } from '../../client/index.ts'
+import { type FindLogins, type Login, ProxyError } from '../../ecosystem/rest-proxy/server.ts'
 import type { ServiceContext } from '../../ecosystem/service.ts'
-import { securitySettingsFrom } from '../../server/config/security-settings.ts'
-import { readTlsIdentity } from '../../server/node/security/security-files.ts'
-import { type Credentials, parseAuthorization } from '../../system/http/parse-authorization.ts'
+import { readTlsIdentity, securitySettingsFrom } from '../../server/index.ts'
+import { type Credentials, parseAuthorization } from '../../system/index.ts'
 import { createClientRuntime } from '../client-runtime.ts'
 import type { ServiceAccess } from './run-service.ts'
 

@@ -1,5 +1,5 @@
 /** The entry point of the thread of the REST proxy. */
-import { openRestProxy } from '../../ecosystem/rest-proxy/open-rest-proxy.ts'
+import { openRestProxy } from '../../ecosystem/rest-proxy/server.ts'
 import { createLoginFinder } from './rest-proxy-logins.ts'
 import { runService } from './run-service.ts'
 

@@ -1,26 +1,22 @@
 /** Authenticates clients of a service with the passwords, tokens and certificates that the brokers accept. */
 
 import tls from 'node:tls'
-import { describeError } from '../../base/logger.ts'
-import { NetworkError } from '../../base/network.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import { parseAddress } from '../../client/connection/parse-address.ts'
-import type { ClientAccess } from '../../client/connection/secured-network.ts'
+import { describeError, NetworkError, SECOND_MS } from '../../base/index.ts'
+import { type ClientAccess, parseAddress } from '../../client/index.ts'
 import type { ServiceSecurity } from '../../ecosystem/service-guard.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { parsePrincipalMapping } from '../../security/principal-mapping.ts'
-import { oauthBearerMechanism } from '../../security/sasl/oauthbearer.ts'
-import type { ClientSettings, SecurityProtocol } from '../../server/cluster/node-security.ts'
-import { type BrokerSecuritySettings, securitySettingsFrom } from '../../server/config/security-settings.ts'
-import { limitNameRule } from '../../server/node/security/limit-name-rule.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import { oauthBearerMechanism, parsePrincipalMapping } from '../../security/index.ts'
 import {
+  type BrokerSecuritySettings,
+  type ClientSettings,
+  limitNameRule,
   readTlsIdentity,
+  type SecurityProtocol,
+  securitySettingsFrom,
   tlsFilesFingerprint,
   tokenKeysFrom,
-} from '../../server/node/security/security-files.ts'
-import { HttpError } from '../../system/http/http-error.ts'
-import { isSameSecret } from '../../system/http/http-server.ts'
-import { peerNameOf, secureContextOptions } from '../../system/runtime/tls-sockets.ts'
+} from '../../server/index.ts'
+import { HttpError, isSameSecret, peerNameOf, secureContextOptions } from '../../system/index.ts'
 import { createClientRuntime } from '../client-runtime.ts'
 
 const LOGIN_TIMEOUT_MS = 5 * SECOND_MS

@@ -1,6 +1,6 @@
 /** The words for an audit, which the app, the command and the test kits share. */
 
-import { countOf } from '../../base/count-of.ts'
+import { countOf } from '../../base/index.ts'
 import type { AuditedPartition, AuditOutcome, AuditReport, AuditRule, OffsetPart } from './audit.ts'
 import type { SurvivalRun } from './fault.ts'
 

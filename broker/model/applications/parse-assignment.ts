@@ -1,4 +1,4 @@
-import { fieldsOf } from '../../base/objects.ts'
+import { fieldsOf } from '../../base/index.ts'
 import type { Assignment } from './application.ts'
 import { MAX_NAME_LENGTH } from './client-name.ts'
 import { FaultError } from './fault.ts'

@@ -1,5 +1,5 @@
 /** Validates rules, actions and runs, with the same messages in the form, the commands, the library and over HTTP. */
-import { fieldsOf, isObject } from '../../base/objects.ts'
+import { fieldsOf, isObject } from '../../base/index.ts'
 import type { AuditRule } from './audit.ts'
 import { MAX_NAME_LENGTH } from './client-name.ts'
 import {

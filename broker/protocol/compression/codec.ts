@@ -1,4 +1,4 @@
-import { MIB } from '../../base/units.ts'
+import { MIB } from '../../base/index.ts'
 import { KafkaError } from '../kafka-error.ts'
 import { gzipCompress, gzipDecompress } from './gzip.ts'
 import { lz4Compress, lz4Decompress } from './lz4.ts'

@@ -1,6 +1,6 @@
 import { promisify } from 'node:util'
 import zlib from 'node:zlib'
-import { MIB } from '../../base/units.ts'
+import { MIB } from '../../base/index.ts'
 import type { CompressionName } from './codec.ts'
 
 /** zlib returns to the caller's thread after each chunk. Kafka's default limit keeps most batches below this size. */

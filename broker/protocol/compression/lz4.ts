@@ -1,5 +1,5 @@
 import { lz4Compress as wasmCompress } from '@platformatic/wasm-utils/bundled'
-import { KIB } from '../../base/units.ts'
+import { KIB } from '../../base/index.ts'
 import { copyLiteral, copyMatch, readLittleEndian } from './byte-copy.ts'
 import { malformedDataError, outputTooLargeError } from './malformed.ts'
 import { getNativeLz4Decoder, MIN_NATIVE_INPUT_BYTES, releaseBlock } from './native-blocks.ts'

@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module'
-import { KIB } from '../../base/units.ts'
+import { KIB } from '../../base/index.ts'
 
 /**
  * Native decoders for single lz4 and snappy blocks, from optional packages. With records of 1 KiB, they are 2.8 times

@@ -1,5 +1,5 @@
 import zlib from 'node:zlib'
-import { MIB } from '../../base/units.ts'
+import { MIB } from '../../base/index.ts'
 import { isOutputLimitError, malformedDataError, outputTooLargeError } from './malformed.ts'
 
 /** Compresses with zstd. Levels are -131072 to 22. The default is 3, as in Kafka. */

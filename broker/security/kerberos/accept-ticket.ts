@@ -1,5 +1,5 @@
 /** Checks the first token of a Kerberos client (RFC 4121, section 4.1; RFC 4120, section 3.2.3). */
-import { MINUTE_MS } from '../../base/units.ts'
+import { MINUTE_MS } from '../../base/index.ts'
 import { authenticationError } from '../sasl/mechanism.ts'
 import { encode, encodeFields, findField, readElements, readField, TAG, unwrap } from './der.ts'
 import { KerberosKey } from './kerberos-key.ts'

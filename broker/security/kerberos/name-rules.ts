@@ -1,6 +1,6 @@
 /** Applies `sasl.kerberos.principal.to.local.rules`. Source: KerberosShortNamer. */
-import { JavaRegex } from '../../data/serde/values/java-regex.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { JavaRegex } from '../../data/serde/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 
 /** Takes the realm and the parts of a principal, and the broker's realm. Returns the user name, or null. */
 export type NameRule = (parts: readonly string[], ownRealm: string) => string | null

@@ -3,9 +3,8 @@
  * messages with the broker (SaslAuthenticate). If the session has a limited lifetime, the client re-authenticates
  * before the session expires (KIP-368). Source: SaslServerAuthenticator.
  */
-import { type Clock, delay } from '../../base/clock.ts'
-import type { Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { type Clock, delay, type Logger } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import {
   authenticationError,
   type SaslExchange,

@@ -1,6 +1,6 @@
 /** The SASL mechanism GSSAPI (RFC 4752) with Kerberos 5. The broker needs only its keytab, and never contacts the KDC. */
 import { timingSafeEqual } from 'node:crypto'
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 import { acceptTicket, MAX_SKEW_MS } from '../kerberos/accept-ticket.ts'
 import type { KerberosKey } from '../kerberos/kerberos-key.ts'
 import type { NameRule } from '../kerberos/name-rules.ts'

@@ -1,5 +1,5 @@
 /** The types that every server-side SASL mechanism implements. */
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 
 /** The result of a successful authentication. */
 export interface SaslIdentity {

@@ -4,8 +4,7 @@
  * tokens. Use that mode only for development.
  */
 import type { JSONWebKeySet, JWTPayload, JWTVerifyGetKey } from 'jose'
-import { describeError } from '../../base/logger.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { describeError, SECOND_MS } from '../../base/index.ts'
 import {
   authenticationError,
   EMPTY_REPLY,

@@ -1,5 +1,5 @@
 /** The users of SASL/PLAIN in a JAAS config. Source: Kafka's PlainServerCallbackHandler. */
-import { splitJaas } from '../../data/text/jaas-text.ts'
+import { splitJaas } from '../../data/index.ts'
 
 const USER_PREFIX = 'user_'
 

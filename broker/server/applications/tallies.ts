@@ -1,5 +1,4 @@
-import { MAX_NAME_LENGTH } from '../../model/applications/client-name.ts'
-import type { Tally, TallyKind } from '../../model/applications/messages.ts'
+import { MAX_NAME_LENGTH, type Tally, type TallyKind } from '../../model/index.ts'
 
 /** Maximum number of counters of one application. */
 export const MAX_TALLIES = 2_000

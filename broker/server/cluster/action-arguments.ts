@@ -2,7 +2,7 @@
  * Validates the arguments of the supervisor's public methods, because callers in plain JavaScript can pass
  * invalid values. Each function throws NodeStartError if its argument is invalid.
  */
-import { DAY_MS } from '../../base/units.ts'
+import { DAY_MS } from '../../base/index.ts'
 import { MAX_DISK_LATENCY_MS, MAX_RACK_DELAY_MS } from './cluster-faults.ts'
 import { type NodeHandle, NodeStartError } from './node-handle.ts'
 

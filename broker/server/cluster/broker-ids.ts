@@ -1,5 +1,5 @@
 /** Determines the brokers of a local cluster from the requested count and the data directory. */
-import { formatNames } from '../../data/text/format-names.ts'
+import { formatNames } from '../../data/index.ts'
 import { FIRST_CONTROLLER_ID } from './controller-layout.ts'
 import type { DataDirectory } from './data-directory.ts'
 

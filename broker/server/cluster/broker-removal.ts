@@ -2,9 +2,7 @@
  * Removes a broker from a running cluster in three steps: moves the replicas, stops the broker and
  * unregisters the broker. This module runs the steps in order and reports the progress.
  */
-import { AssertionError } from '../../base/assert.ts'
-import type { Clock } from '../../base/clock.ts'
-import { describeError } from '../../base/logger.ts'
+import { AssertionError, type Clock, describeError } from '../../base/index.ts'
 
 /**
  * The progress of a removal. In the state `moving`, replicas are being reassigned to other brokers. In the state

@@ -1,7 +1,7 @@
 /** Collects the log lines of all nodes in the order in which they arrive. Keeps only the newest lines. */
 
-import type { LogRecord } from '../../base/logger.ts'
-import { Listeners } from '../../model/listeners.ts'
+import type { LogRecord } from '../../base/index.ts'
+import { Listeners } from '../../model/index.ts'
 
 /** Maximum number of stored log lines, for all nodes together. */
 export const MAX_KEPT_LOG_LINES = 2_000

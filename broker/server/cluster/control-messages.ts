@@ -3,13 +3,15 @@
  * over TCP. The receiver validates each message. An invalid message is a bug.
  */
 
-import { assert } from '../../base/assert.ts'
-import type { LogLevel, LogRecord } from '../../base/logger.ts'
-import type { MemberTimes } from '../../model/applications/member-times.ts'
-import type { ObserverCommand, ObserverReport } from '../../model/applications/messages.ts'
-import type { TopicLookup } from '../../model/applications/topic-lookup.ts'
-import type { ConsumerPositions } from '../../model/consumer-positions.ts'
-import type { KafkaRelease } from '../../model/kafka-releases.ts'
+import { assert, type LogLevel, type LogRecord } from '../../base/index.ts'
+import type {
+  ConsumerPositions,
+  KafkaRelease,
+  MemberTimes,
+  ObserverCommand,
+  ObserverReport,
+  TopicLookup,
+} from '../../model/index.ts'
 import type { ListenerSettings, NodeSecurity } from './node-security.ts'
 
 /** A `combined` node is a broker and a controller. */

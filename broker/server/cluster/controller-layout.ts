@@ -2,7 +2,7 @@
  * Determines the number of controllers of a local cluster from the requested options and the data directory.
  */
 
-import { DataDirectoryError } from '../../system/files/directory-lock.ts'
+import { DataDirectoryError } from '../../system/index.ts'
 import type { DataDirectory } from './data-directory.ts'
 
 /** The node id of the first dedicated controller. Brokers have the ids 1 to 9. */

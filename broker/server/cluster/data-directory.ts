@@ -6,17 +6,14 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { describeError } from '../../base/logger.ts'
-import { REMOTE_STORAGE_FOLDER } from '../../base/object-store.ts'
+import { describeError, REMOTE_STORAGE_FOLDER } from '../../base/index.ts'
 import {
   CONSUMER_POSITIONS_FILE,
   type ConsumerPositions,
   decodeConsumerPositions,
   encodeConsumerPositions,
-} from '../../model/consumer-positions.ts'
-import { DataDirectoryError, lockDirectory } from '../../system/files/directory-lock.ts'
-import { renameSync } from '../../system/files/held-files.ts'
-import { replaceFileSync } from '../../system/files/replace-file.ts'
+} from '../../model/index.ts'
+import { DataDirectoryError, lockDirectory, renameSync, replaceFileSync } from '../../system/index.ts'
 
 /** Version of the directory layout. A directory with another version is rejected. */
 export const LAYOUT_VERSION = 1

@@ -1,9 +1,7 @@
 /** The options of a local cluster. */
 
-import type { Clock } from '../../base/clock.ts'
-import type { LogLevel } from '../../base/logger.ts'
-import type { ConnectObserver } from '../../model/applications/messages.ts'
-import type { KafkaRelease } from '../../model/kafka-releases.ts'
+import type { Clock, LogLevel } from '../../base/index.ts'
+import type { ConnectObserver, KafkaRelease } from '../../model/index.ts'
 import type { RemovalSteps } from './broker-removal.ts'
 import type { RequestedLayout } from './controller-layout.ts'
 import type { Isolation } from './node-host.ts'

@@ -4,10 +4,9 @@
  * brokers, simulates faults and reports the state. It communicates with the nodes only through control messages, and
  * does not access their partition logs. All operations on nodes are in this one class, because their order matters.
  */
-import { assert } from '../../base/assert.ts'
-import { describeError, type LogRecord } from '../../base/logger.ts'
-import { formatNames } from '../../data/text/format-names.ts'
-import { findFreePorts, portsToTry } from '../../system/ports/free-ports.ts'
+import { assert, describeError, type LogRecord } from '../../base/index.ts'
+import { formatNames } from '../../data/index.ts'
+import { findFreePorts, portsToTry } from '../../system/index.ts'
 import {
   checkAction,
   checkFreezeDuration,

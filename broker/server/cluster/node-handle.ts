@@ -3,11 +3,15 @@
  * thread is restarted after a crash. The restart delay increases with every consecutive failure.
  */
 
-import { assert } from '../../base/assert.ts'
-import type { CancelTimer, Clock } from '../../base/clock.ts'
-import { describeError, type LogRecord } from '../../base/logger.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import type { ConnectObserver, ObserverLink } from '../../model/applications/messages.ts'
+import {
+  assert,
+  type CancelTimer,
+  type Clock,
+  describeError,
+  type LogRecord,
+  SECOND_MS,
+} from '../../base/index.ts'
+import type { ConnectObserver, ObserverLink } from '../../model/index.ts'
 import {
   asWorkerMessage,
   type BrokerTask,

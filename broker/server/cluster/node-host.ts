@@ -4,8 +4,7 @@
  */
 import type { ChildProcess } from 'node:child_process'
 import type { Worker } from 'node:worker_threads'
-import { launchNodeThread, launchProcess } from '../../system/threads/launch.ts'
-import { CLUSTER_WORKERS } from '../../system/threads/worker-entries.ts'
+import { CLUSTER_WORKERS, launchNodeThread, launchProcess } from '../../system/index.ts'
 import {
   type FaultsMessage,
   FROZEN,

@@ -1,6 +1,5 @@
 /** The security settings that the supervisor sends to its nodes. */
-import { isWildcardAddress } from '../../base/ip-address.ts'
-import type { TlsServerOptions } from '../../base/network.ts'
+import { isWildcardAddress, type TlsServerOptions } from '../../base/index.ts'
 
 /** The security protocols of a listener, as in Kafka's `security.protocol`. */
 export const SECURITY_PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const

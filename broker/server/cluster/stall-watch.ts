@@ -1,5 +1,5 @@
 /** Finds the times in which the whole cluster did not run, from the stalls that each node reports. */
-import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
+import { MINUTE_MS, SECOND_MS } from '../../base/index.ts'
 
 /** Nodes report once per second, so their reports of one stall arrive within this time. */
 const SAME_STALL_MS = 3 * SECOND_MS

@@ -1,5 +1,5 @@
-import { findDuplicates } from '../../base/duplicates.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { findDuplicates } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { brokerConfigs, LISTENER_PREFIX } from './broker-configs.ts'
 import { findBrokerProblems } from './broker-rules.ts'
 import { clientMetricsConfigs } from './client-metrics-configs.ts'

@@ -1,4 +1,4 @@
-import { MIB } from '../../base/units.ts'
+import { MIB } from '../../base/index.ts'
 import { boolean, className, clusterWide, int, list, long, MAX_LONG, string } from './definition.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { MIB } from '../../base/units.ts'
+import { MIB } from '../../base/index.ts'
 import { boolean, clusterWide, int, list, long, MAX_INT32, password, short, string } from './definition.ts'
 
 /** Definitions of the broker configs for the group, transaction and share coordinators, and for delegation tokens. */

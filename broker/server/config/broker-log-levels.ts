@@ -2,8 +2,8 @@
  * The log levels of a node (resource type BROKER_LOGGER, KIP-412), under the names of Kafka's loggers. As in Kafka, a
  * change lasts until the node stops.
  */
-import type { LogLevel, LogLevels } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import type { LogLevel, LogLevels } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { CONFIG_OPERATIONS } from './alter.ts'
 import { CONFIG_SOURCES } from './definition.ts'
 import type { DescribedConfig } from './resolve.ts'

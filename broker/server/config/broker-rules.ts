@@ -1,6 +1,6 @@
 /** The rules that a broker applies to a change of its dynamic configs. Source: Kafka's DynamicBrokerConfig and KafkaConfig. */
 
-import { MIB } from '../../base/units.ts'
+import { MIB } from '../../base/index.ts'
 import { LISTENER_PREFIX } from './broker-configs.ts'
 import { listItems } from './definition.ts'
 import { type BrokerConfigSources, resolveBrokerConfig, resolveTopicConfig } from './resolve.ts'

@@ -1,5 +1,4 @@
-import { unreachable } from '../../base/assert.ts'
-import { MINUTE_MS } from '../../base/units.ts'
+import { MINUTE_MS, unreachable } from '../../base/index.ts'
 import { isTrue, listItems, parseNumericValue } from './definition.ts'
 import { type BrokerConfigSources, resolveBrokerConfig } from './resolve.ts'
 

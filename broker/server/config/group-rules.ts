@@ -1,5 +1,5 @@
 /** The rules between the configs of a group and those of the broker. Source: Kafka's GroupConfig. */
-import { findDuplicates } from '../../base/duplicates.ts'
+import { findDuplicates } from '../../base/index.ts'
 import { listItems } from './definition.ts'
 import {
   type BrokerConfigSources,

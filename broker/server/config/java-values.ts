@@ -1,5 +1,5 @@
 /** Reads and writes config values as Java does, because that decides what Kafka accepts and returns. */
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../base/units.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../base/index.ts'
 
 /** Removes spaces and control characters from both ends. Unlike `String.trim`, it keeps a no-break space. */
 export function trimAsJava(text: string): string {

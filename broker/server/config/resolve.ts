@@ -1,4 +1,4 @@
-import { unreachable } from '../../base/assert.ts'
+import { unreachable } from '../../base/index.ts'
 import { brokerConfigSynonyms, brokerConfigs } from './broker-configs.ts'
 import { clientMetricsConfigs } from './client-metrics-configs.ts'
 import {

@@ -2,16 +2,14 @@
  * Creates and deletes ACLs. The response has a separate result for each ACL and each filter in the request. Source:
  * AclControlManager.
  */
-import type { KafkaRelease } from '../../model/kafka-releases.ts'
+import type { KafkaRelease } from '../../model/index.ts'
 import type { CreateAclsRequest, CreateAclsResponseResult } from '../../protocol/generated/create-acls.ts'
 import type {
   DeleteAclsRequest,
   DeleteAclsResponseFilterResult,
 } from '../../protocol/generated/delete-acls.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import type { Uuid } from '../../protocol/reader.ts'
-import { type Acl, findAclProblem, isValidFilter, matchesFilter } from '../../security/acl.ts'
+import { errorCode, KafkaError, type MetadataRecord, type Uuid } from '../../protocol/index.ts'
+import { type Acl, findAclProblem, isValidFilter, matchesFilter } from '../../security/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { findLevelProblem } from '../metadata/features.ts'
 import { checkRecordCount, type Decision, MAX_RECORDS_PER_REQUEST } from './decision.ts'

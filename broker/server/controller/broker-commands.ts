@@ -3,15 +3,13 @@
  * metadata image and the request.
  */
 
-import { CLEAN_WITHOUT_EPOCH } from '../../model/previous-broker-epoch.ts'
+import { CLEAN_WITHOUT_EPOCH } from '../../model/index.ts'
 import type {
   BrokerHeartbeatRequest,
   BrokerHeartbeatResponseInput,
 } from '../../protocol/generated/broker-heartbeat.ts'
 import type { BrokerRegistrationRequest } from '../../protocol/generated/broker-registration.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import { KafkaError, type MetadataRecord, type Uuid } from '../../protocol/index.ts'
 import type { BrokerImage } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { Decision } from './decision.ts'

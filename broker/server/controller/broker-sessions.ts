@@ -3,7 +3,7 @@
  * the metadata image. After a controller failover, each broker gets the full session timeout to send its first
  * heartbeat to the new controller.
  */
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 
 /** The rest of the session of a broker that is known to be dead. With the election, a failover takes about two seconds. */
 const KILLED_SESSION_MS = 1_500

@@ -2,9 +2,8 @@
  * Commands that change configs. The functions are pure: their result depends only on the metadata image and the
  * request. The response has a separate result for each resource. Source: ConfigurationControlManager.
  */
-import type { KafkaRelease } from '../../model/kafka-releases.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import type { KafkaRelease } from '../../model/index.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import { CONFIG_OPERATIONS, checkConfigLength, checkOverrides, isBrokerScope } from '../config/alter.ts'
 import type { BrokerConfigSources, ConfigValues } from '../config/resolve.ts'
 import { clusterDefaults, MIN_ISR_CONFIG } from '../metadata/cluster-configs.ts'

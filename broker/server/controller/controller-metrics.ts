@@ -1,5 +1,5 @@
-import type { Clock } from '../../base/clock.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import type { Clock } from '../../base/index.ts'
+import type { MetadataRecord } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { Timer } from '../metrics/histogram.ts'
 import { Meter } from '../metrics/meter.ts'

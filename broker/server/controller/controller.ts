@@ -6,16 +6,18 @@
  */
 
 import pLimit from 'p-limit'
-import { assert } from '../../base/assert.ts'
-import type { CancelTimer } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { HOUR_MS, SECOND_MS } from '../../base/units.ts'
-import type { ConsumerPositions } from '../../model/consumer-positions.ts'
-import type { KafkaRelease } from '../../model/kafka-releases.ts'
+import {
+  assert,
+  type CancelTimer,
+  describeError,
+  HOUR_MS,
+  type Logger,
+  type Runtime,
+  SECOND_MS,
+} from '../../base/index.ts'
+import type { ConsumerPositions, KafkaRelease } from '../../model/index.ts'
 import type { UserScramCredentialRecord } from '../../protocol/generated/user-scram-credential-record.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { imageToRecords } from '../metadata/image-records.ts'
 import { loadSnapshot } from '../metadata/load-snapshot.ts'

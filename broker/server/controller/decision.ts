@@ -1,5 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 
 /** The result of a controller command. It contains the records to commit, and the response to send after the commit. */
 export interface Decision<Response> {

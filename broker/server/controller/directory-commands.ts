@@ -8,10 +8,13 @@ import type {
   AssignReplicasToDirsRequest,
   AssignReplicasToDirsResponseDirectoryInput,
 } from '../../protocol/generated/assign-replicas-to-dirs.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import type { Uuid } from '../../protocol/reader.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import {
+  type ErrorName,
+  errorCode,
+  KafkaError,
+  type MetadataRecord,
+  type Uuid,
+} from '../../protocol/index.ts'
 import { type BrokerImage, isDirectoryOnline } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { directoryOf, type PartitionImage, type TopicImage } from '../metadata/topics.ts'

@@ -8,9 +8,7 @@ import type {
   ElectLeadersResponsePartitionResultInput,
   ElectLeadersResponseReplicaElectionResultInput,
 } from '../../protocol/generated/elect-leaders.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorCode, KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { NO_LEADER } from '../metadata/topics.ts'
 import type { Decision } from './decision.ts'

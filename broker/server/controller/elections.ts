@@ -4,8 +4,7 @@
  * not change the metadata image.
  */
 
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import type { MetadataRecord, Uuid } from '../../protocol/index.ts'
 import { topicSettingsFrom } from '../config/topic-settings.ts'
 import { isDirectoryOnline, isEligibleBroker } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'

@@ -3,11 +3,10 @@
  * only on the metadata image and the request.
  */
 
-import { assert } from '../../base/assert.ts'
-import { initialFeatureLevel, type KafkaRelease } from '../../model/kafka-releases.ts'
+import { assert } from '../../base/index.ts'
+import { initialFeatureLevel, type KafkaRelease } from '../../model/index.ts'
 import type { UpdateFeaturesRequest } from '../../protocol/generated/update-features.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import { MIN_ISR_CONFIG } from '../metadata/cluster-configs.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { ALL_BROKERS, CONFIG_RESOURCE } from '../metadata/configs.ts'

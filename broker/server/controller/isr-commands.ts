@@ -9,9 +9,7 @@ import type {
   AlterPartitionResponsePartitionInput,
   AlterPartitionResponseTopicInput,
 } from '../../protocol/generated/alter-partition.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorCode, KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import { isDirectoryOnline, isEligibleBroker } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { directoryOf, type PartitionImage } from '../metadata/topics.ts'

@@ -8,11 +8,8 @@
  * order, so that a crash between them is safe: flush the new snapshot to disk, truncate the log, delete the snapshots
  * that end before the new log start.
  */
-import { assert } from '../../base/assert.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KIB } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import { assert, describeError, KIB, type Logger } from '../../base/index.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import { encodeSnapshot, type SnapshotId } from '../metadata/snapshot-format.ts'
 import type { SnapshotStore } from './snapshot-store.ts'

@@ -4,8 +4,7 @@
  * they return a record and do not change the metadata image.
  */
 
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import type { MetadataRecord, Uuid } from '../../protocol/index.ts'
 import { LEADER_UNCHANGED } from '../metadata/replay.ts'
 import { directoryOf, NO_LEADER, type PartitionImage, type TopicImage } from '../metadata/topics.ts'
 

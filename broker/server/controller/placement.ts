@@ -1,7 +1,6 @@
 /** Assigns replicas to brokers. Distributes leaders and followers evenly, and alternates the racks. */
-import { assert } from '../../base/assert.ts'
-import type { Random } from '../../base/random.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { assert, type Random } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { type BrokerImage, isCordoned } from '../metadata/brokers.ts'
 
 /** The partitions to place and the brokers of the cluster. */

@@ -1,6 +1,6 @@
 /** Allocates blocks of producer ids to brokers. Each id is allocated only once. */
 
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { Decision } from './decision.ts'
 

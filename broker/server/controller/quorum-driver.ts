@@ -10,14 +10,17 @@
  * All effects are executed in this class, because they must run in order.
  */
 
-import { assert } from '../../base/assert.ts'
-import type { CancelTimer } from '../../base/clock.ts'
-import { delay } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { MIB, SECOND_MS } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import {
+  assert,
+  type CancelTimer,
+  delay,
+  describeError,
+  type Logger,
+  MIB,
+  type Runtime,
+  SECOND_MS,
+} from '../../base/index.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import {
   decodeMetadataBatches,

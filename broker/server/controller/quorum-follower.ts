@@ -3,10 +3,8 @@
  * no longer contains the fetch offset, the follower loads a snapshot. Invariants: records that the controller has
  * received are never truncated. Responses of previous leaders are ignored.
  */
-import { assert } from '../../base/assert.ts'
-import { type Clock, delay } from '../../base/clock.ts'
-import type { Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { assert, type Clock, delay, type Logger } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import { downloadSnapshot } from '../metadata/snapshot-download.ts'
 import { decodeSnapshot, type SnapshotId } from '../metadata/snapshot-format.ts'

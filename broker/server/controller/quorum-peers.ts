@@ -1,11 +1,11 @@
 /** Sends the quorum's requests to the other voters. */
-import { SECOND_MS } from '../../base/units.ts'
+import { SECOND_MS } from '../../base/index.ts'
 import { beginQuorumEpoch } from '../../protocol/generated/begin-quorum-epoch.ts'
 import { endQuorumEpoch } from '../../protocol/generated/end-quorum-epoch.ts'
 import { fetch } from '../../protocol/generated/fetch.ts'
 import { fetchSnapshot } from '../../protocol/generated/fetch-snapshot.ts'
 import { vote } from '../../protocol/generated/vote.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorNameOf, KafkaError } from '../../protocol/index.ts'
 import { METADATA_TOPIC, METADATA_TOPIC_ID } from '../metadata/metadata-batches.ts'
 import { buildChunkRequest, extractChunk, type SnapshotChunk } from '../metadata/snapshot-download.ts'
 import type { SnapshotId } from '../metadata/snapshot-format.ts'

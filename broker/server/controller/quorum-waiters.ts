@@ -1,5 +1,5 @@
 /** Fetch requests that wait for a change of the metadata log. */
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 
 interface WaitingFetch {
   readonly isDone: () => boolean

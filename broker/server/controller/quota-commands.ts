@@ -3,15 +3,13 @@
  * ClientQuotaControlManager.
  */
 
-import { findDuplicates } from '../../base/duplicates.ts'
-import { isIpAddress } from '../../base/ip-address.ts'
+import { findDuplicates, isIpAddress } from '../../base/index.ts'
 import type {
   AlterClientQuotasRequest,
   AlterClientQuotasRequestEntity,
   AlterClientQuotasResponseEntry,
 } from '../../protocol/generated/alter-client-quotas.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import { errorCode, KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { entityKey } from '../metadata/security.ts'
 import { QUOTAS } from '../quota/quota-definitions.ts'

@@ -7,8 +7,7 @@ import type {
   AlterPartitionReassignmentsRequest,
   AlterPartitionReassignmentsResponseResponseInput,
 } from '../../protocol/generated/alter-partition-reassignments.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { PartitionImage, TopicImage } from '../metadata/topics.ts'
 import { checkRecordCount, type Decision } from './decision.ts'

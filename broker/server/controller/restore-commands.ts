@@ -1,7 +1,7 @@
 /** Records that the data of the cluster was replaced. See `docs/internals/snapshots.md`. */
 
-import type { ConsumerPositions } from '../../model/consumer-positions.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import type { ConsumerPositions } from '../../model/index.ts'
+import type { MetadataRecord } from '../../protocol/index.ts'
 import { localRetentionOf } from '../config/log-config.ts'
 import type { ConfigValues } from '../config/resolve.ts'
 import { topicSettingsFrom } from '../config/topic-settings.ts'

@@ -4,9 +4,8 @@ import type {
   AlterUserScramCredentialsRequest,
   AlterUserScramCredentialsResponseResult,
 } from '../../protocol/generated/alter-user-scram-credentials.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import { deriveScramKeys, SCRAM_ITERATIONS, scramNameById } from '../../security/sasl/scram.ts'
+import { errorCode, KafkaError, type MetadataRecord } from '../../protocol/index.ts'
+import { deriveScramKeys, SCRAM_ITERATIONS, scramNameById } from '../../security/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { Decision } from './decision.ts'
 

@@ -2,11 +2,8 @@
  * The snapshot files in the directory of the metadata log. Their names are the same as in Kafka: `<end
  * offset>-<epoch>.checkpoint`. Files are written atomically. A corrupt snapshot is ignored but not deleted.
  */
-import { assert } from '../../base/assert.ts'
-import type { Disk } from '../../base/disk.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import { assert, type Disk, describeError, type Logger } from '../../base/index.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import { wrapDiskErrors } from '../log/storage-error.ts'
 import { decodeSnapshot, MAX_SNAPSHOT_BYTES, type SnapshotId } from '../metadata/snapshot-format.ts'
 

@@ -1,10 +1,9 @@
 /** Creates, renews and expires delegation tokens. Source: DelegationTokenControlManager. */
-import { clampInt64, type Int64 } from '../../base/int64.ts'
+import { clampInt64, type Int64 } from '../../base/index.ts'
 import type { CreateDelegationTokenRequest } from '../../protocol/generated/create-delegation-token.ts'
 import type { DelegationTokenRecord } from '../../protocol/generated/delegation-token-record.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import { isTokenValid, tokenHmac } from '../../security/delegation-tokens.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
+import { isTokenValid, tokenHmac } from '../../security/index.ts'
 import type { DelegationTokenSettings } from '../config/security-settings.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { Decision } from './decision.ts'

@@ -3,9 +3,7 @@
  * metadata image and the request. The response has a separate result for each topic.
  */
 
-import { assert } from '../../base/assert.ts'
-import { findDuplicates } from '../../base/duplicates.ts'
-import type { Random } from '../../base/random.ts'
+import { assert, findDuplicates, type Random } from '../../base/index.ts'
 import type {
   CreatePartitionsRequest,
   CreatePartitionsRequestTopic,
@@ -21,9 +19,7 @@ import type {
   DeleteTopicsRequest,
   DeleteTopicsResponseResponseInput,
 } from '../../protocol/generated/delete-topics.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import { type Uuid, ZERO_UUID } from '../../protocol/reader.ts'
+import { errorCode, KafkaError, type MetadataRecord, type Uuid, ZERO_UUID } from '../../protocol/index.ts'
 import { checkConfigLength } from '../config/alter.ts'
 import { describeTopicConfigs } from '../config/resolve.ts'
 import { initialDirectoryId, isCordoned } from '../metadata/brokers.ts'

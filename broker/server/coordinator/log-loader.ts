@@ -2,14 +2,22 @@
  * Replays the log of a coordinator partition in the background. The broker continues to serve requests while the log is
  * loading.
  */
-import { runInSlices } from '../../base/background-work.ts'
-import type { CancelTimer, Clock } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KIB } from '../../base/units.ts'
-import { decodeMarker, type TransactionMarker } from '../../protocol/control-record.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { type BatchHeader, splitBatches } from '../../protocol/record-batch.ts'
-import { forEachRecord } from '../../protocol/record-batch-records.ts'
+import {
+  type CancelTimer,
+  type Clock,
+  describeError,
+  KIB,
+  type Logger,
+  runInSlices,
+} from '../../base/index.ts'
+import {
+  type BatchHeader,
+  decodeMarker,
+  forEachRecord,
+  KafkaError,
+  splitBatches,
+  type TransactionMarker,
+} from '../../protocol/index.ts'
 import type { Partition } from '../replication/partition.ts'
 
 /** Maximum number of bytes to read and replay at a time, so that loading does not block the event loop. */

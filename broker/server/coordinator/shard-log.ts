@@ -4,11 +4,8 @@
  * appends new records and reports when they are committed. The shard serves requests only while the log is loaded and
  * not closed.
  */
-import { assert } from '../../base/assert.ts'
-import type { CancelTimer, Clock } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { assert, type CancelTimer, type Clock, describeError, type Logger } from '../../base/index.ts'
+import { type ErrorName, KafkaError } from '../../protocol/index.ts'
 import type { Partition } from '../replication/partition.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
 import { loadLog, type RecordVisitor } from './log-loader.ts'

@@ -6,8 +6,8 @@
  * Invariant: there is exactly one shard for each partition of the internal topic that this broker leads.
  */
 
-import type { CancelTimer } from '../../base/clock.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import type { CancelTimer } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { Timer } from '../metrics/histogram.ts'
 import type { Partition } from '../replication/partition.ts'
 import type { LeadershipListener } from '../replication/replica-manager.ts'

@@ -3,10 +3,8 @@
  * offsets and the offsets of deleted topics.
  */
 
-import type { Int64 } from '../../base/int64.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import type { ConsumerPositions } from '../../model/consumer-positions.ts'
+import { describeError, type Int64, type Logger, type Runtime } from '../../base/index.ts'
+import type { ConsumerPositions } from '../../model/index.ts'
 import type { ConsumerGroupDescribeResponseGroupInput } from '../../protocol/generated/consumer-group-describe.ts'
 import type {
   ConsumerGroupHeartbeatRequest,
@@ -21,8 +19,7 @@ import type {
 } from '../../protocol/generated/share-group-heartbeat.ts'
 import { type StreamsGroupHeartbeatRequest } from '../../protocol/generated/streams-group-heartbeat.ts'
 import type { SyncGroupRequest } from '../../protocol/generated/sync-group.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, KafkaError } from '../../protocol/index.ts'
 import type { BrokerGroupSettings } from '../config/broker-settings.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'

@@ -4,7 +4,7 @@
  * was never in the image counts as deleted only after a grace period, because the image may not be up to date.
  */
 
-import type { Uuid } from '../../protocol/reader.ts'
+import type { Uuid } from '../../protocol/index.ts'
 import type { TopicsImage } from '../metadata/topics.ts'
 import { ABSENT_TOPIC_GRACE_MS } from './limits.ts'
 

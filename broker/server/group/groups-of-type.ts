@@ -2,8 +2,7 @@
  * The interface between a shard and the groups of each type: classic, consumer, share and streams. Each type has
  * different state, records and requests. A group id belongs to one type at a time.
  */
-import type { Clock } from '../../base/clock.ts'
-import type { Logger } from '../../base/logger.ts'
+import type { Clock, Logger } from '../../base/index.ts'
 import type { BrokerGroupSettings } from '../config/broker-settings.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'

@@ -2,7 +2,7 @@
  * Limits of the group coordinator. Kafka does not have these limits. They prevent a single client from using too much
  * memory.
  */
-import { KIB, MIB, MINUTE_MS, SECOND_MS } from '../../base/units.ts'
+import { KIB, MIB, MINUTE_MS, SECOND_MS } from '../../base/index.ts'
 
 /** Maximum number of groups in memory. */
 export const MAX_GROUPS = 100_000

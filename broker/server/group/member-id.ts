@@ -1,4 +1,4 @@
-import type { Random } from '../../base/random.ts'
+import type { Random } from '../../base/index.ts'
 import { MAX_NAME_LENGTH } from './limits.ts'
 
 /**

@@ -2,10 +2,8 @@
  * Decides how to respond to requests about committed offsets. The functions return records and results, and
  * have no side effects.
  */
-import type { Int64 } from '../../base/int64.ts'
-import { errorCode } from '../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import type { Int64 } from '../../base/index.ts'
+import { type ErrorName, errorCode, ZERO_UUID } from '../../protocol/index.ts'
 import { MAX_GROUP_OFFSETS } from './limits.ts'
 import type { OffsetKey, TopicOffsets } from './offset-table.ts'
 import { type ClassicGroupOrOffsetRecord, NO_EXPIRY, type StoredOffset } from './records.ts'

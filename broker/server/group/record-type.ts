@@ -3,9 +3,7 @@
  * The shard uses this table to encode, decode and replay records. A record's key starts with an int16 that identifies
  * the record type.
  */
-import type { RecordCodec } from '../../protocol/codec.ts'
-import { Reader } from '../../protocol/reader.ts'
-import { encodeVersioned } from '../../protocol/versioned-value.ts'
+import { encodeVersioned, Reader, type RecordCodec } from '../../protocol/index.ts'
 
 /** A record of one type. A null value is a tombstone. */
 export interface GroupRecord<Type extends string, Key extends { readonly groupId: string }, Value> {

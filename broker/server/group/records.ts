@@ -1,19 +1,19 @@
 /** The records of `__consumer_offsets`. */
-import type { Int64 } from '../../base/int64.ts'
+import type { Int64 } from '../../base/index.ts'
+import type { GroupMetadataValue } from '../../protocol/generated/group-metadata-value.ts'
+import { type OffsetCommitValue, offsetCommitValue } from '../../protocol/generated/offset-commit-value.ts'
 import {
   decodeCoordinatorKey,
   decodeGroupMetadataValue,
   decodeOffsetCommitValue,
+  encodeBatch,
   encodeCoordinatorKey,
   encodeGroupMetadataValue,
   encodeOffsetCommitValue,
-} from '../../protocol/coordinator-record.ts'
-import type { GroupMetadataValue } from '../../protocol/generated/group-metadata-value.ts'
-import { type OffsetCommitValue, offsetCommitValue } from '../../protocol/generated/offset-commit-value.ts'
-import { Reader } from '../../protocol/reader.ts'
-import type { RecordInput } from '../../protocol/record.ts'
-import { encodeBatch } from '../../protocol/record-batch-records.ts'
-import { encodeVersioned } from '../../protocol/versioned-value.ts'
+  encodeVersioned,
+  Reader,
+  type RecordInput,
+} from '../../protocol/index.ts'
 import { type ConsumerRecord, consumerRecordTypes } from './consumer/consumer-records.ts'
 import { TARGET_BATCH_BYTES } from './limits.ts'
 import {

@@ -4,8 +4,7 @@
  * groups.
  */
 
-import { assert, assertNever } from '../../base/assert.ts'
-import type { Int64 } from '../../base/int64.ts'
+import { assert, assertNever, type Int64 } from '../../base/index.ts'
 import { type OffsetKey, OffsetTable } from './offset-table.ts'
 import type { ClassicGroupOrOffsetRecord, StoredGroup, StoredOffset } from './records.ts'
 

@@ -1,7 +1,6 @@
 /** Recognises offsets that were read from a log that a restore has discarded. See `docs/internals/snapshots.md`. */
-import { libraryOf } from '../../model/client-software.ts'
-import type { ConsumerPositions } from '../../model/consumer-positions.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ConsumerPositions, libraryOf } from '../../model/index.ts'
+import type { ErrorName } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { OffsetToCommit } from './offsets.ts'
 import type { StoredOffset } from './records.ts'

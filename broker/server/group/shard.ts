@@ -4,12 +4,9 @@
  * committed.
  */
 
-import { assert } from '../../base/assert.ts'
-import type { Int64 } from '../../base/int64.ts'
-import type { ConsumerPositions } from '../../model/consumer-positions.ts'
-import type { TransactionMarker } from '../../protocol/control-record.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { BatchHeader } from '../../protocol/record-batch.ts'
+import { assert, type Int64 } from '../../base/index.ts'
+import type { ConsumerPositions } from '../../model/index.ts'
+import { type BatchHeader, KafkaError, type TransactionMarker } from '../../protocol/index.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
 import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
 import type { ShareStateStore } from '../share/state-store.ts'

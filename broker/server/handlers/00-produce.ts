@@ -4,8 +4,7 @@ import {
   type ProduceResponsePartitionInput,
   produce,
 } from '../../protocol/generated/produce.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import { extractProducedBatch } from '../../protocol/record-batch-validation.ts'
+import { errorCode, extractProducedBatch, KafkaError } from '../../protocol/index.ts'
 import type { PendingCommit } from '../replication/replica-manager.ts'
 import { leaderEndpoints } from './fetch/read.ts'
 import type { RequestContext } from './handler.ts'

@@ -1,8 +1,6 @@
-import type { BufferLease } from '../../base/buffer-pool.ts'
-import { delay } from '../../base/clock.ts'
-import { MIB } from '../../base/units.ts'
+import { type BufferLease, delay, MIB } from '../../base/index.ts'
 import { type FetchRequest, type FetchResponseInput, fetch } from '../../protocol/generated/fetch.ts'
-import { errorCode } from '../../protocol/kafka-error.ts'
+import { errorCode } from '../../protocol/index.ts'
 import type { IsolationLevel, Partition } from '../replication/partition.ts'
 import { PartitionReaders } from '../replication/partition-readers.ts'
 import {

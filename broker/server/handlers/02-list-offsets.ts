@@ -1,19 +1,20 @@
-import type { Int64 } from '../../base/int64.ts'
+import type { Int64 } from '../../base/index.ts'
 import {
   type ListOffsetsRequest,
   type ListOffsetsRequestPartition,
   listOffsets,
 } from '../../protocol/generated/list-offsets.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_PENDING_UPLOAD_TIMESTAMP,
   EARLIEST_TIMESTAMP,
+  type ErrorName,
+  errorCode,
+  KafkaError,
   LATEST_TIERED_TIMESTAMP,
   LATEST_TIMESTAMP,
   MAX_TIMESTAMP,
-} from '../../protocol/special-timestamps.ts'
+} from '../../protocol/index.ts'
 import type { IsolationLevel } from '../replication/partition.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 

@@ -1,13 +1,12 @@
-import { waitUntil } from '../../base/wait-until.ts'
+import { waitUntil } from '../../base/index.ts'
 import {
   type MetadataRequest,
   type MetadataResponsePartitionInput,
   type MetadataResponseTopicInput,
   metadata,
 } from '../../protocol/generated/metadata.ts'
-import { errorCode } from '../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
-import { CLUSTER_RESOURCE_NAME } from '../../security/acl.ts'
+import { errorCode, ZERO_UUID } from '../../protocol/index.ts'
+import { CLUSTER_RESOURCE_NAME } from '../../security/index.ts'
 import type { BrokerImage } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { isLegalTopicName } from '../metadata/topic-name.ts'

@@ -3,8 +3,7 @@ import {
   type OffsetCommitRequestTopic,
   offsetCommit,
 } from '../../protocol/generated/offset-commit.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import { type ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorCode, KafkaError } from '../../protocol/index.ts'
 import type { OffsetToCommit } from '../group/offsets.ts'
 import type { RequestContext } from './handler.ts'
 import { mergeTopicResults } from './merge-topic-results.ts'

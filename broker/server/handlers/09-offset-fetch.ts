@@ -6,8 +6,7 @@ import {
   type OffsetFetchResponseInput,
   offsetFetch,
 } from '../../protocol/generated/offset-fetch.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
+import { errorCode, KafkaError, ZERO_UUID } from '../../protocol/index.ts'
 import type { FetchedPartition, FetchedTopic, TopicPartitions } from '../group/offsets.ts'
 import type { RequestContext } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'

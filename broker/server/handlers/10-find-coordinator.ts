@@ -2,7 +2,7 @@ import {
   type FindCoordinatorResponseCoordinatorInput,
   findCoordinator,
 } from '../../protocol/generated/find-coordinator.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
 import { isCoordinatorKey } from '../share/state-store.ts'
 import { endpointOf } from './03-metadata.ts'

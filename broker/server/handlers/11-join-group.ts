@@ -1,5 +1,5 @@
 import { type JoinGroupResponseInput, joinGroup } from '../../protocol/generated/join-group.ts'
-import type { KafkaError } from '../../protocol/kafka-error.ts'
+import type { KafkaError } from '../../protocol/index.ts'
 import { brokerHandler } from './services.ts'
 
 /**

@@ -1,6 +1,5 @@
-import { decodeConsumerAssignment } from '../../protocol/consumer-protocol.ts'
 import { syncGroup } from '../../protocol/generated/sync-group.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { decodeConsumerAssignment, KafkaError } from '../../protocol/index.ts'
 import { brokerHandler } from './services.ts'
 
 /** First version in which the request must name the protocol (KIP-559). */

@@ -2,7 +2,7 @@ import {
   type DescribeGroupsResponseGroupInput,
   describeGroups,
 } from '../../protocol/generated/describe-groups.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { authorizedOperations } from './authorized-operations.ts'
 import type { RequestContext } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'

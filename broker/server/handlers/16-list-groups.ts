@@ -1,5 +1,5 @@
 import { listGroups } from '../../protocol/generated/list-groups.ts'
-import { CLUSTER_RESOURCE_NAME } from '../../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME } from '../../security/index.ts'
 import { brokerHandler } from './services.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { saslHandshake } from '../../protocol/generated/sasl-handshake.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorCode, KafkaError } from '../../protocol/index.ts'
 import type { RequestContext } from './handler.ts'
 import { brokerHandler } from './services.ts'
 

@@ -1,10 +1,10 @@
-import { advertisedVersions, type KafkaRelease, type VersionRange } from '../../model/kafka-releases.ts'
+import { advertisedVersions, type KafkaRelease, type VersionRange } from '../../model/index.ts'
 import {
   type ApiVersionsRequest,
   type ApiVersionsResponseInput,
   apiVersions,
 } from '../../protocol/generated/api-versions.ts'
-import { errorCode } from '../../protocol/kafka-error.ts'
+import { errorCode } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { finalizedFeatures, supportedFeatures } from '../metadata/features.ts'
 import { answeredVersions, type HandlerTable, type RequestContext } from './handler.ts'

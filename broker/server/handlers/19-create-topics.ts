@@ -1,6 +1,6 @@
-import { findDuplicates } from '../../base/duplicates.ts'
+import { findDuplicates } from '../../base/index.ts'
 import { createTopics } from '../../protocol/generated/create-topics.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorCode, KafkaError } from '../../protocol/index.ts'
 import { METADATA_TOPIC } from '../metadata/metadata-batches.ts'
 import { failCreateTopics } from './failures.ts'
 import { brokerHandler } from './services.ts'

@@ -1,5 +1,5 @@
 import { deleteRecords } from '../../protocol/generated/delete-records.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { Partition } from '../replication/partition.ts'
 import { isInternalTopic } from './internal-topics.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'

@@ -1,5 +1,5 @@
 import { initProducerId } from '../../protocol/generated/init-producer-id.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { brokerHandler } from './services.ts'
 import { compatibleErrorCode } from './transaction-errors.ts'
 

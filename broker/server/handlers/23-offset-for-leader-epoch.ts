@@ -2,8 +2,8 @@ import {
   type OffsetForLeaderEpochRequestPartition,
   offsetForLeaderEpoch,
 } from '../../protocol/generated/offset-for-leader-epoch.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { CLUSTER_RESOURCE_NAME } from '../../security/acl.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import { CLUSTER_RESOURCE_NAME } from '../../security/index.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 

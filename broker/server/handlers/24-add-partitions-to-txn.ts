@@ -2,8 +2,7 @@ import {
   type AddPartitionsToTxnRequestTransaction,
   addPartitionsToTxn,
 } from '../../protocol/generated/add-partitions-to-txn.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorCode, KafkaError } from '../../protocol/index.ts'
 import { TRANSACTION_V2 } from '../transaction/transaction.ts'
 import { isAuthorizedToCreate } from './03-metadata.ts'
 import { isInternalTopic } from './internal-topics.ts'

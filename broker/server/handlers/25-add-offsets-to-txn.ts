@@ -1,5 +1,5 @@
 import { addOffsetsToTxn } from '../../protocol/generated/add-offsets-to-txn.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
 import { OFFSETS_TOPIC } from './internal-topics.ts'
 import { brokerHandler } from './services.ts'

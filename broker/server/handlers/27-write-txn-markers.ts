@@ -1,11 +1,9 @@
-import { encodeMarkerBatch } from '../../protocol/control-record.ts'
 import {
   type WriteTxnMarkersRequestMarker,
   writeTxnMarkers,
 } from '../../protocol/generated/write-txn-markers.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
-import { CLUSTER_RESOURCE_NAME } from '../../security/acl.ts'
+import { type ErrorName, encodeMarkerBatch, errorCode, KafkaError } from '../../protocol/index.ts'
+import { CLUSTER_RESOURCE_NAME } from '../../security/index.ts'
 import { TRANSACTION_V2 } from '../transaction/transaction.ts'
 import { OFFSETS_TOPIC } from './internal-topics.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'

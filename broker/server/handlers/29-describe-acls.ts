@@ -1,6 +1,6 @@
 import { type DescribeAclsResponseResource, describeAcls } from '../../protocol/generated/describe-acls.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { matchesFilter } from '../../security/acl.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import { matchesFilter } from '../../security/index.ts'
 import { requireAuthorizer } from './require-authorizer.ts'
 import { brokerHandler } from './services.ts'
 

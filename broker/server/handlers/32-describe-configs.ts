@@ -1,11 +1,11 @@
-import { unreachable } from '../../base/assert.ts'
+import { unreachable } from '../../base/index.ts'
 import {
   type DescribeConfigsRequest,
   type DescribeConfigsRequestResource,
   type DescribeConfigsResponseResultInput,
   describeConfigs,
 } from '../../protocol/generated/describe-configs.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorCode, KafkaError } from '../../protocol/index.ts'
 import {
   type DescribedConfig,
   describeBrokerConfigs,

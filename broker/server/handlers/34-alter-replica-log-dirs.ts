@@ -1,5 +1,5 @@
 import { alterReplicaLogDirs } from '../../protocol/generated/alter-replica-log-dirs.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorCode, KafkaError } from '../../protocol/index.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 
 /** AlterReplicaLogDirs (key 34), v1-v2: moves replicas of this broker to another log directory. */

@@ -4,7 +4,7 @@ import {
   type DescribeLogDirsResponseTopicInput,
   describeLogDirs,
 } from '../../protocol/generated/describe-log-dirs.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorCode, KafkaError } from '../../protocol/index.ts'
 import type { LogDirectory } from '../log/directories/log-directories.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'

@@ -1,5 +1,5 @@
 import { saslAuthenticate } from '../../protocol/generated/sasl-authenticate.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorCode, KafkaError } from '../../protocol/index.ts'
 import type { RequestContext } from './handler.ts'
 import { brokerHandler } from './services.ts'
 

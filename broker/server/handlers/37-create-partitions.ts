@@ -1,6 +1,6 @@
-import { findDuplicates } from '../../base/duplicates.ts'
+import { findDuplicates } from '../../base/index.ts'
 import { createPartitions } from '../../protocol/generated/create-partitions.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { failCreatePartitions } from './failures.ts'
 import { brokerHandler } from './services.ts'
 import { splitBy } from './split-by.ts'

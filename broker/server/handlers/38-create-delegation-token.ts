@@ -1,6 +1,5 @@
-import { sendInEnvelope } from '../../protocol/envelope.ts'
 import { createDelegationToken } from '../../protocol/generated/create-delegation-token.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError, sendInEnvelope } from '../../protocol/index.ts'
 import { brokerHandler } from './services.ts'
 import { checkTokenRequestsAllowed, failCreateToken } from './token-errors.ts'
 

@@ -1,5 +1,5 @@
-import { sendInEnvelope } from '../../protocol/envelope.ts'
 import { renewDelegationToken } from '../../protocol/generated/renew-delegation-token.ts'
+import { sendInEnvelope } from '../../protocol/index.ts'
 import { brokerHandler } from './services.ts'
 import { checkTokenRequestsAllowed, failTokenChange } from './token-errors.ts'
 

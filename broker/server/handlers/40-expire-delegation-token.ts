@@ -1,5 +1,5 @@
-import { sendInEnvelope } from '../../protocol/envelope.ts'
 import { expireDelegationToken } from '../../protocol/generated/expire-delegation-token.ts'
+import { sendInEnvelope } from '../../protocol/index.ts'
 import { brokerHandler } from './services.ts'
 import { checkTokenRequestsAllowed, failTokenChange } from './token-errors.ts'
 

@@ -1,5 +1,5 @@
 import { deleteGroups } from '../../protocol/generated/delete-groups.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 

@@ -1,6 +1,5 @@
 import { offsetDelete } from '../../protocol/generated/offset-delete.ts'
-import { errorCode } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorCode } from '../../protocol/index.ts'
 import { mergeTopicResults } from './merge-topic-results.ts'
 import { brokerHandler } from './services.ts'
 

@@ -2,7 +2,7 @@ import {
   type DescribeClientQuotasRequest,
   describeClientQuotas,
 } from '../../protocol/generated/describe-client-quotas.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ClientQuotas } from '../metadata/security.ts'
 import { brokerHandler } from './services.ts'
 

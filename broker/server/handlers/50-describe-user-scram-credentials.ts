@@ -1,6 +1,6 @@
 import { describeUserScramCredentials } from '../../protocol/generated/describe-user-scram-credentials.ts'
 import type { UserScramCredentialRecord } from '../../protocol/generated/user-scram-credential-record.ts'
-import { errorCode } from '../../protocol/kafka-error.ts'
+import { errorCode } from '../../protocol/index.ts'
 import { brokerHandler } from './services.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { alterUserScramCredentials } from '../../protocol/generated/alter-user-scram-credentials.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { createForwardingHandler } from './forward.ts'
 import { failAlterScramCredentials } from './security-failures.ts'
 

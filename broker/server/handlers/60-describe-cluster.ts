@@ -1,5 +1,5 @@
 import { describeCluster } from '../../protocol/generated/describe-cluster.ts'
-import { errorCode } from '../../protocol/kafka-error.ts'
+import { errorCode } from '../../protocol/index.ts'
 import { endpointOf } from './03-metadata.ts'
 import { authorizedClusterOperations, OPERATIONS_NOT_REQUESTED } from './authorized-operations.ts'
 import { brokerHandler } from './services.ts'

@@ -1,5 +1,5 @@
 import { describeProducers } from '../../protocol/generated/describe-producers.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { checkTopicName } from '../metadata/topic-name.ts'
 import { brokerHandler } from './services.ts'
 

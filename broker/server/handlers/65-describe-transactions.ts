@@ -1,5 +1,5 @@
 import { describeTransactions } from '../../protocol/generated/describe-transactions.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { Transaction } from '../transaction/transaction.ts'
 import { brokerHandler } from './services.ts'
 import type { Session } from './session.ts'

@@ -1,6 +1,6 @@
 import { RE2JS } from 're2js'
 import { listTransactions } from '../../protocol/generated/list-transactions.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { TRANSACTION_STATES, type TransactionState } from '../transaction/transaction.ts'
 import { brokerHandler } from './services.ts'
 

@@ -1,5 +1,5 @@
 import { consumerGroupDescribe } from '../../protocol/generated/consumer-group-describe.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { describeEachGroup } from './describe-groups.ts'
 import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'

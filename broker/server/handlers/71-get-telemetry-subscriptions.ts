@@ -1,5 +1,5 @@
 import { getTelemetrySubscriptions } from '../../protocol/generated/get-telemetry-subscriptions.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
+import { ZERO_UUID } from '../../protocol/index.ts'
 import { brokerHandler } from './services.ts'
 import { telemetryClientOf } from './telemetry-client.ts'
 

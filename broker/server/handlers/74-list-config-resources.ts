@@ -1,5 +1,5 @@
 import { listConfigResources } from '../../protocol/generated/list-config-resources.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { CONFIG_RESOURCE } from '../metadata/configs.ts'
 import { brokerHandler } from './services.ts'

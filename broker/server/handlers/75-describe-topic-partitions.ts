@@ -3,9 +3,7 @@ import {
   type DescribeTopicPartitionsResponseTopicInput,
   describeTopicPartitions,
 } from '../../protocol/generated/describe-topic-partitions.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorCode, KafkaError, ZERO_UUID } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { isLegalTopicName } from '../metadata/topic-name.ts'
 import { NO_LEADER, offlineReplicas, type PartitionImage, type TopicImage } from '../metadata/topics.ts'

@@ -1,5 +1,5 @@
 import { shareAcknowledge } from '../../protocol/generated/share-acknowledge.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { FINAL_EPOCH, INITIAL_EPOCH } from '../share/share-sessions.ts'
 import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'

@@ -1,6 +1,6 @@
 import { type CreateTopicsRequestTopicInput, createTopics } from '../../protocol/generated/create-topics.ts'
 import { streamsGroupHeartbeat } from '../../protocol/generated/streams-group-heartbeat.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorNameOf, KafkaError } from '../../protocol/index.ts'
 import { checkHeartbeat } from '../group/streams/check-heartbeat.ts'
 import { BASE_RESPONSE } from '../group/streams/streams-requests.ts'
 import { STATUS, topicsOf } from '../group/streams/topology.ts'

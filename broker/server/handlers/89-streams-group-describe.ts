@@ -1,5 +1,5 @@
 import { streamsGroupDescribe } from '../../protocol/generated/streams-group-describe.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { topicsOf } from '../group/streams/topology.ts'
 import { describeEachGroup } from './describe-groups.ts'
 import { requireFeature } from './feature-check.ts'

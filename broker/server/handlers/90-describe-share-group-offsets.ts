@@ -2,8 +2,7 @@ import {
   type DescribeShareGroupOffsetsResponsePartitionInput,
   describeShareGroupOffsets,
 } from '../../protocol/generated/describe-share-group-offsets.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
+import { KafkaError, ZERO_UUID } from '../../protocol/index.ts'
 import type { NamedTopicPartition } from '../group/share/share-requests.ts'
 import { NO_START_OFFSET, UNKNOWN_COUNT } from '../share/state-store.ts'
 import { requireFeature } from './feature-check.ts'

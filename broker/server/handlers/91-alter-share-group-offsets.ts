@@ -1,6 +1,5 @@
 import { alterShareGroupOffsets } from '../../protocol/generated/alter-share-group-offsets.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
+import { KafkaError, ZERO_UUID } from '../../protocol/index.ts'
 import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'
 import { requireGroupId, toTopicResponses } from './share/offset-outcomes.ts'

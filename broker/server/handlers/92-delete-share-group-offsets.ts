@@ -1,6 +1,5 @@
 import { deleteShareGroupOffsets } from '../../protocol/generated/delete-share-group-offsets.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
+import { KafkaError, ZERO_UUID } from '../../protocol/index.ts'
 import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'
 import { errorFields, requireGroupId } from './share/offset-outcomes.ts'

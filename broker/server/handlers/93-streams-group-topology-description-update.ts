@@ -1,5 +1,5 @@
 import { streamsGroupTopologyDescriptionUpdate } from '../../protocol/generated/streams-group-topology-description-update.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'
 

@@ -1,5 +1,5 @@
 import { unregisterController } from '../../protocol/generated/unregister-controller.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { brokerHandler } from './services.ts'
 
 /** UnregisterController (key 94), v0. Loupe's controllers do not register, so there is nothing to remove. */

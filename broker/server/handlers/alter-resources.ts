@@ -1,6 +1,6 @@
 /** What a broker does for AlterConfigs and IncrementalAlterConfigs. Source: ConfigAdminManager. */
 
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { checkOverrides, isBrokerScope } from '../config/alter.ts'
 import {
   type AlterResult,

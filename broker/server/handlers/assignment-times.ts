@@ -1,5 +1,5 @@
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { MemberTimes } from '../../model/applications/member-times.ts'
+import { BoundedCache } from '../../base/index.ts'
+import type { MemberTimes } from '../../model/index.ts'
 
 const MAX_MEMBERS = 10_000
 

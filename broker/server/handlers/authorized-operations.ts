@@ -2,7 +2,7 @@
  * Computes the bit field of the operations that a client is authorized to perform on a resource. The bit position of an
  * operation is its ACL operation id (KIP-430).
  */
-import { CLUSTER_RESOURCE_NAME, OPERATION, type Operation, type ResourceType } from '../../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME, OPERATION, type Operation, type ResourceType } from '../../security/index.ts'
 import type { Session } from './session.ts'
 
 /** The value of the bit field if the client does not request the authorized operations. */

@@ -1,6 +1,6 @@
 /** Checks whether a client is authorized to read or change the configs of a resource. */
 
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { type ConfigResource, parseBrokerId } from '../metadata/config-requests.ts'
 import { CONFIG_RESOURCE } from '../metadata/configs.ts'
 import type { Session } from './session.ts'

@@ -1,4 +1,4 @@
-import type { ApiCodec } from '../../protocol/codec.ts'
+import type { ApiCodec } from '../../protocol/index.ts'
 
 /** Sends requests from a broker to the active controller. */
 export interface ControllerChannel {

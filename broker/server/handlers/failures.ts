@@ -23,8 +23,7 @@ import type {
   ElectLeadersRequest,
   ElectLeadersResponseInput,
 } from '../../protocol/generated/elect-leaders.ts'
-import type { KafkaError } from '../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../protocol/reader.ts'
+import { type KafkaError, ZERO_UUID } from '../../protocol/index.ts'
 
 /** Creates the error response of CreateTopics. */
 export function failCreateTopics(error: KafkaError, request: CreateTopicsRequest): CreateTopicsResponseInput {

@@ -1,4 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { type FeatureName, featureLevel } from '../metadata/features.ts'
 

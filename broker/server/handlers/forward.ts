@@ -4,9 +4,8 @@
  * Envelope only for delegation token requests, because the controller must store the client's principal in the token.
  */
 
-import type { VersionRange } from '../../model/kafka-releases.ts'
-import type { ApiCodec } from '../../protocol/codec.ts'
-import type { KafkaError } from '../../protocol/kafka-error.ts'
+import type { VersionRange } from '../../model/index.ts'
+import type { ApiCodec, KafkaError } from '../../protocol/index.ts'
 import type { AnyHandler } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'

@@ -1,7 +1,7 @@
 /** Assigns producer ids to clients, from blocks that the controller allocates. */
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 import { allocateProducerIds } from '../../protocol/generated/allocate-producer-ids.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ControllerChannel } from './controller-channel.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { Session } from './session.ts'
 
 /** Throws if the broker has no authorizer. @throws KafkaError SECURITY_DISABLED. */

@@ -12,7 +12,7 @@ import type {
 } from '../../protocol/generated/alter-user-scram-credentials.ts'
 import type { CreateAclsRequest, CreateAclsResponseInput } from '../../protocol/generated/create-acls.ts'
 import type { DeleteAclsRequest, DeleteAclsResponseInput } from '../../protocol/generated/delete-acls.ts'
-import type { KafkaError } from '../../protocol/kafka-error.ts'
+import type { KafkaError } from '../../protocol/index.ts'
 import { errorFields } from './failures.ts'
 
 /** Creates the error response of CreateAcls. */

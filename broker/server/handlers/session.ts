@@ -3,14 +3,18 @@
  * Without an authorizer, everything is allowed.
  */
 
-import { toPlainIpv4 } from '../../base/ip-address.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
-import type { AccessControl } from '../../security/access-control.ts'
-import { CLUSTER_RESOURCE_NAME, type Operation, type ResourceType } from '../../security/acl.ts'
-import type { Requester } from '../../security/authorizer.ts'
-import type { PrincipalMapping } from '../../security/principal-mapping.ts'
-import { SaslAuthentication, type SaslSettings } from '../../security/sasl/authentication.ts'
+import { toPlainIpv4 } from '../../base/index.ts'
+import { type ErrorName, KafkaError } from '../../protocol/index.ts'
+import {
+  type AccessControl,
+  CLUSTER_RESOURCE_NAME,
+  type Operation,
+  type PrincipalMapping,
+  type Requester,
+  type ResourceType,
+  SaslAuthentication,
+  type SaslSettings,
+} from '../../security/index.ts'
 import type { CommittingClient } from '../group/restore-refusal.ts'
 import type { ServerConnection } from '../net/server-connection.ts'
 

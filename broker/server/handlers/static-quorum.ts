@@ -1,5 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { type Uuid, ZERO_UUID } from '../../protocol/reader.ts'
+import { KafkaError, type Uuid, ZERO_UUID } from '../../protocol/index.ts'
 import { resolveBrokerConfig } from '../config/resolve.ts'
 import type { BrokerServices } from './services.ts'
 

@@ -1,5 +1,5 @@
 /** The access check and the error responses of the delegation token APIs. */
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { ANONYMOUS, type Session } from './session.ts'
 
 const NO_TIME = -1

@@ -1,7 +1,5 @@
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { Clock } from '../../base/clock.ts'
-import { isOwnClient } from '../../model/applications/client-name.ts'
-import type { TopicLookup } from '../../model/applications/topic-lookup.ts'
+import { BoundedCache, type Clock } from '../../base/index.ts'
+import { isOwnClient, type TopicLookup } from '../../model/index.ts'
 import type { Session } from './session.ts'
 
 const MAX_CONNECTIONS = 500

@@ -1,4 +1,4 @@
-import { errorCode, type KafkaError } from '../../protocol/kafka-error.ts'
+import { errorCode, type KafkaError } from '../../protocol/index.ts'
 
 /**
  * Returns the code of an error. Replaces PRODUCER_FENCED with INVALID_PRODUCER_EPOCH if the client does not support

@@ -1,5 +1,5 @@
-import { type Int64, maxInt64 } from '../../base/int64.ts'
-import type { BatchHeader } from '../../protocol/record-batch.ts'
+import { type Int64, maxInt64 } from '../../base/index.ts'
+import type { BatchHeader } from '../../protocol/index.ts'
 import type { AppendResult } from './log-types.ts'
 import type { ProducedBatch } from './producers/producer-state.ts'
 

@@ -1,17 +1,19 @@
-import { assert } from '../../base/assert.ts'
-import type { CompressionName } from '../../protocol/compression/codec.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { assert } from '../../base/index.ts'
 import {
   type BatchHeader,
+  type CompressionName,
+  decodeRecords,
+  encodeBatch,
   isCrcValid,
+  KafkaError,
   readBatchHeader,
+  recompressBatch,
   splitBatches,
+  validateProducedBatch,
   writeBaseOffset,
   writeMaxTimestamp,
   writePartitionLeaderEpoch,
-} from '../../protocol/record-batch.ts'
-import { decodeRecords, encodeBatch, recompressBatch } from '../../protocol/record-batch-records.ts'
-import { validateProducedBatch } from '../../protocol/record-batch-validation.ts'
+} from '../../protocol/index.ts'
 import type { LogConfig } from '../config/log-config.ts'
 import { type AppendOrigin, type AppendResult, topicCompressionType } from './log-types.ts'
 import { type AppendConditions, checkRecords } from './record-checks.ts'

@@ -1,5 +1,4 @@
-import type { Disk } from '../../base/disk.ts'
-import { DiskError } from '../../base/disk.ts'
+import { type Disk, DiskError } from '../../base/index.ts'
 import { PARTITION_METADATA_FILE } from './segments/segment-names.ts'
 
 /**

@@ -1,5 +1,4 @@
-import { assert } from '../../base/assert.ts'
-import type { Disk, DiskFile } from '../../base/disk.ts'
+import { assert, type Disk, type DiskFile } from '../../base/index.ts'
 
 /** Maximum number of open files per broker, for all partitions together. */
 export const DEFAULT_MAX_OPEN_FILES = 256

@@ -1,7 +1,4 @@
-import type { CancelTimer, Clock } from '../../base/clock.ts'
-import { type Disk, DiskError } from '../../base/disk.ts'
-import type { Logger } from '../../base/logger.ts'
-import { MIB } from '../../base/units.ts'
+import { type CancelTimer, type Clock, type Disk, DiskError, type Logger, MIB } from '../../base/index.ts'
 
 /**
  * Number of bytes by which each step truncates a large file before it is deleted. Deleting a file of 1 GiB in one

@@ -1,6 +1,4 @@
-import { assert } from '../../base/assert.ts'
-import { type Disk, DiskError } from '../../base/disk.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
+import { assert, type Disk, DiskError, describeError, type Logger } from '../../base/index.ts'
 import {
   type EpochEntry,
   formatEpochCheckpoint,

@@ -1,10 +1,16 @@
-import type { Allocate } from '../../base/buffer-pool.ts'
-import type { Clock } from '../../base/clock.ts'
-import type { Disk } from '../../base/disk.ts'
-import type { Int64 } from '../../base/int64.ts'
-import type { Logger } from '../../base/logger.ts'
-import { DAY_MS, GIB, HOUR_MS, MIB, MINUTE_MS } from '../../base/units.ts'
-import type { CompressionName } from '../../protocol/compression/codec.ts'
+import {
+  type Allocate,
+  type Clock,
+  DAY_MS,
+  type Disk,
+  GIB,
+  HOUR_MS,
+  type Int64,
+  type Logger,
+  MIB,
+  MINUTE_MS,
+} from '../../base/index.ts'
+import type { CompressionName } from '../../protocol/index.ts'
 import type { LogConfig } from '../config/log-config.ts'
 import type { Timer } from '../metrics/histogram.ts'
 import type { FileHandles } from './file-handles.ts'

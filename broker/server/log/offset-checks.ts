@@ -1,5 +1,5 @@
 /** Checks that the offset in a request is within the log. */
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 
 /** @throws KafkaError OFFSET_OUT_OF_RANGE if `fetchOffset` is outside [logStartOffset, logEndOffset]. */
 export function checkFetchOffset(

@@ -1,11 +1,14 @@
 /** Checks every record of a produced batch, also of a compressed one. Source: Kafka's LogValidator. */
 
-import { type Int64, subtractInt64 } from '../../base/int64.ts'
-import { REJECTION_PHRASES } from '../../model/fixed-phrases.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { RecordCursor } from '../../protocol/record.ts'
-import { type BatchHeader, NO_TIMESTAMP } from '../../protocol/record-batch.ts'
-import { BatchRecordReader } from '../../protocol/record-batch-records.ts'
+import { type Int64, subtractInt64 } from '../../base/index.ts'
+import { REJECTION_PHRASES } from '../../model/index.ts'
+import {
+  type BatchHeader,
+  BatchRecordReader,
+  KafkaError,
+  NO_TIMESTAMP,
+  RecordCursor,
+} from '../../protocol/index.ts'
 import type { LogConfig } from '../config/log-config.ts'
 
 /** Maximum number of record errors in one response. Kafka lists all; the client fails the other records too. */

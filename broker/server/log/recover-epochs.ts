@@ -1,4 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { EpochEntry } from './checkpoint.ts'
 import { type LeaderEpochs, MAX_LEADER_EPOCHS } from './leader-epochs.ts'
 import type { Segment } from './segments/segment.ts'

@@ -1,5 +1,5 @@
-import { DiskError } from '../../base/disk.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { DiskError } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 
 /**
  * Runs `task` and converts disk errors to KAFKA_STORAGE_ERROR. `operation` is the start of the error message.

@@ -2,17 +2,16 @@
 import type { FileHandle } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import zlib from 'node:zlib'
-import { addInt64, writeInt64 } from '../../base/int64.ts'
-import { MIB } from '../../base/units.ts'
-import { decodeMarker } from '../../protocol/control-record.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { addInt64, MIB, writeInt64 } from '../../base/index.ts'
 import {
   BATCH_FIELD_POSITIONS,
+  decodeMarker,
   isCrcValid,
+  KafkaError,
   splitBatches,
   writeCrc,
   writePartitionLeaderEpoch,
-} from '../../protocol/record-batch.ts'
+} from '../../protocol/index.ts'
 import type { CopyBlock } from '../cluster/control-messages.ts'
 
 /** The most bytes of batches in one block. It is above the largest request that Kafka accepts by default. */

@@ -1,7 +1,7 @@
 /** The manifest of a `.loupe` file: everything but the records. It is data only, and names no file and no class. */
 import { z } from 'zod'
-import { GIB, MIB } from '../../base/units.ts'
-import { RegistryConfig, StoredSchema } from '../../client/registry/registry-types.ts'
+import { GIB, MIB } from '../../base/index.ts'
+import { RegistryConfig, StoredSchema } from '../../client/index.ts'
 import { validateValue } from '../config/definition.ts'
 import { topicConfigs } from '../config/topic-configs.ts'
 import { MAX_BLOCK_BYTES } from './copy-block.ts'

@@ -1,9 +1,9 @@
 /** Fills new partitions with the batches of a `.loupe` file, at their own offsets. No Kafka request can do that. */
 
 import fs from 'node:fs/promises'
-import { describeError } from '../../base/logger.ts'
-import { WRITTEN_DURING_LOAD } from '../../model/fixed-phrases.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { describeError } from '../../base/index.ts'
+import { WRITTEN_DURING_LOAD } from '../../model/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CopiedLog, CopyTask } from '../cluster/control-messages.ts'
 import type { Partition } from '../replication/partition.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'

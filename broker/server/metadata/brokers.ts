@@ -1,4 +1,4 @@
-import { type Uuid, ZERO_UUID } from '../../protocol/reader.ts'
+import { type Uuid, ZERO_UUID } from '../../protocol/index.ts'
 
 /** A listener of a broker. */
 export interface EndpointImage {

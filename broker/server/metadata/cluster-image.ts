@@ -3,7 +3,7 @@
  * broker has its own metadata image. Images at the same offset are equal, because only `replay` changes them.
  */
 
-import type { Uuid } from '../../protocol/reader.ts'
+import type { Uuid } from '../../protocol/index.ts'
 import type { BrokerImage } from './brokers.ts'
 import { ConfigsImage } from './configs.ts'
 import { RestoreImage } from './restore.ts'

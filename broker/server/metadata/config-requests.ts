@@ -1,7 +1,7 @@
 /** The checks of AlterConfigs and IncrementalAlterConfigs that brokers and controllers share. Source: ConfigAdminManager. */
 
-import { findDuplicates } from '../../base/duplicates.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { findDuplicates } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { applyOperations, CONFIG_OPERATIONS, type ConfigScope } from '../config/alter.ts'
 import { MAX_INT32 } from '../config/definition.ts'
 import type { ConfigValues } from '../config/resolve.ts'

@@ -2,7 +2,7 @@
  * The features of the cluster and their levels. The controller writes the levels to the metadata log. Level 0
  * disables a feature. Source: KIP-584, KIP-778, KIP-1022 and the responses of Kafka 4.4.
  */
-import { type KafkaRelease, maxFeatureLevel } from '../../model/kafka-releases.ts'
+import { type KafkaRelease, maxFeatureLevel } from '../../model/index.ts'
 import type { ClusterImage } from './cluster-image.ts'
 
 /** A feature and the levels that Loupe supports. */

@@ -3,7 +3,7 @@
  * image.
  */
 
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import type { MetadataRecord } from '../../protocol/index.ts'
 import type { BrokerImage } from './brokers.ts'
 import type { ClusterImage } from './cluster-image.ts'
 import { RestoreImage } from './restore.ts'

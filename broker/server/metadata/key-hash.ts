@@ -3,7 +3,7 @@
  * is stored as a feature level in the metadata log, so that all brokers use the same function. Clients do not see this
  * feature and cannot change it.
  */
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import type { MetadataRecord } from '../../protocol/index.ts'
 import type { ClusterImage } from './cluster-image.ts'
 
 const KEY_HASH_FEATURE = 'loupe.key.hash'

@@ -2,7 +2,7 @@
  * Loads a snapshot into the existing image object, because handlers and replicas keep references to that object.
  * Everything that might have changed is added to `changes`.
  */
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import type { MetadataRecord } from '../../protocol/index.ts'
 import { ClusterImage, ImageChanges } from './cluster-image.ts'
 import { replay } from './replay.ts'
 

@@ -1,14 +1,14 @@
 /** Encodes metadata records as record batches for `__cluster_metadata`, and decodes them. */
 
-import { assert } from '../../base/assert.ts'
-import { clampInt64 } from '../../base/int64.ts'
+import { assert, clampInt64 } from '../../base/index.ts'
 import {
   decodeMetadataRecord,
+  decodeRecords,
+  encodeBatch,
   encodeMetadataRecord,
   type MetadataRecord,
-} from '../../protocol/metadata-record.ts'
-import { splitBatches } from '../../protocol/record-batch.ts'
-import { decodeRecords, encodeBatch } from '../../protocol/record-batch-records.ts'
+  splitBatches,
+} from '../../protocol/index.ts'
 
 /** The topic of the metadata log. It has one partition. */
 export const METADATA_TOPIC = '__cluster_metadata'

@@ -1,6 +1,5 @@
-import { type Disk, DiskError } from '../../base/disk.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
+import { type Disk, DiskError } from '../../base/index.ts'
+import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import { iterateMetadataRecords, METADATA_TOPIC } from './metadata-batches.ts'
 import { decodeSnapshot } from './snapshot-format.ts'
 

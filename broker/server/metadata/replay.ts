@@ -4,9 +4,8 @@
  * indicates a corrupt log or a bug.
  */
 
-import { assert } from '../../base/assert.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import { assert } from '../../base/index.ts'
+import type { MetadataRecord, Uuid } from '../../protocol/index.ts'
 import { UNASSIGNED_DIRECTORY } from './brokers.ts'
 import type { ClusterImage, ImageChanges } from './cluster-image.ts'
 import { CONFIG_RESOURCE } from './configs.ts'

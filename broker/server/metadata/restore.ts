@@ -1,5 +1,5 @@
 import type { RestoreRecord } from '../../protocol/generated/restore-record.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import type { Uuid } from '../../protocol/index.ts'
 import type { LogConfig } from '../config/log-config.ts'
 
 /**

@@ -1,11 +1,10 @@
 /** The ACLs, SCRAM credentials, delegation tokens and client quotas in the metadata image. */
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 import type { AccessControlEntryRecord } from '../../protocol/generated/access-control-entry-record.ts'
 import type { ClientQuotaRecordEntity } from '../../protocol/generated/client-quota-record.ts'
 import type { DelegationTokenRecord } from '../../protocol/generated/delegation-token-record.ts'
 import type { UserScramCredentialRecord } from '../../protocol/generated/user-scram-credential-record.ts'
-import type { MetadataRecord } from '../../protocol/metadata-record.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import type { MetadataRecord, Uuid } from '../../protocol/index.ts'
 
 /** The quotas of one entity, for example the user `alice` with the client id `etl`. */
 export interface ClientQuotas {

@@ -1,10 +1,10 @@
 /** Downloads a snapshot from the quorum leader in chunks. Used by both voters and brokers. */
-import { MIB } from '../../base/units.ts'
+import { MIB } from '../../base/index.ts'
 import {
   type FetchSnapshotRequestInput,
   type FetchSnapshotResponse,
 } from '../../protocol/generated/fetch-snapshot.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorNameOf, KafkaError } from '../../protocol/index.ts'
 import { METADATA_TOPIC } from './metadata-batches.ts'
 import { MAX_SNAPSHOT_BYTES, type SnapshotId } from './snapshot-format.ts'
 

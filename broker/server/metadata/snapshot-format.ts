@@ -3,20 +3,20 @@
  * and a footer batch. This is the format of Kafka's `.checkpoint` files (KIP-630), so Kafka's tools can read
  * them.
  */
-import { MIB } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { MIB } from '../../base/index.ts'
 import {
   decodeMetadataRecord,
-  encodeMetadataRecord,
-  type MetadataRecord,
-} from '../../protocol/metadata-record.ts'
-import { isCrcValid, splitBatches } from '../../protocol/record-batch.ts'
-import { decodeRecords, encodeBatch } from '../../protocol/record-batch-records.ts'
-import {
+  decodeRecords,
   decodeSnapshotControlType,
+  encodeBatch,
+  encodeMetadataRecord,
   encodeSnapshotFooter,
   encodeSnapshotHeader,
-} from '../../protocol/snapshot-control.ts'
+  isCrcValid,
+  KafkaError,
+  type MetadataRecord,
+  splitBatches,
+} from '../../protocol/index.ts'
 
 /**
  * Identifies a snapshot. The snapshot contains the state after all log records below `endOffset`. `epoch` is the epoch

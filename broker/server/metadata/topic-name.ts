@@ -1,7 +1,6 @@
 /** Validates topic names. */
 
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { type Uuid, ZERO_UUID } from '../../protocol/reader.ts'
+import { KafkaError, type Uuid, ZERO_UUID } from '../../protocol/index.ts'
 
 /**
  * Maximum length of a topic name. Kafka's limit leaves space for the partition number in the name of the partition

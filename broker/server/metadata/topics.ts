@@ -1,4 +1,4 @@
-import type { Uuid } from '../../protocol/reader.ts'
+import type { Uuid } from '../../protocol/index.ts'
 import { type BrokerImage, isDirectoryOnline, UNASSIGNED_DIRECTORY } from './brokers.ts'
 
 /** The leader id of a partition without a leader, in records and in the protocol. */

@@ -3,8 +3,7 @@
  * buckets, because this is faster. The relative error of a percentile is at most 3.2 %.
  * Node's `createHistogram` has neither weights nor decay.
  */
-import type { Clock } from '../../base/clock.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { type Clock, SECOND_MS } from '../../base/index.ts'
 import { Meter } from './meter.ts'
 
 /**

@@ -1,6 +1,6 @@
 /** Implements the read-only operations of Jolokia (JMX over HTTP): `read`, `search`, `list` and `version`. */
 
-import { fieldsOf } from '../../base/objects.ts'
+import { fieldsOf } from '../../base/index.ts'
 import { ALL_MBEANS, type Attributes, type MBeanRegistry } from './mbean-registry.ts'
 import { formatObjectName, type NamePattern, parseObjectName } from './object-name.ts'
 

@@ -3,9 +3,7 @@
  * getters. An attribute is calculated only when a client reads it. Topic and partition MBeans are enumerated on each
  * read, so they disappear with their topic.
  */
-import { assert } from '../../base/assert.ts'
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import { type Clock, delay } from '../../base/clock.ts'
+import { assert, BoundedCache, type Clock, delay } from '../../base/index.ts'
 import {
   matchesName,
   matchesPartialName,

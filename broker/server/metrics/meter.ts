@@ -1,6 +1,5 @@
 /** Counts events and calculates their rates, like the meters of Yammer Metrics in Kafka. */
-import type { Clock } from '../../base/clock.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { type Clock, SECOND_MS } from '../../base/index.ts'
 
 /** The moving averages are updated at this interval. */
 const TICK_SECONDS = 5

@@ -3,7 +3,7 @@
  * duration of every request and keeps a sample of the durations. Loupe measures only a sample of the requests, because
  * reading the clock is the main cost.
  */
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 import { Histogram } from './histogram.ts'
 import type { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'

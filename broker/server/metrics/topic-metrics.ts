@@ -1,5 +1,5 @@
 /** The traffic of a broker, in total and by topic, as in Kafka's `BrokerTopicMetrics`. */
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 import type { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'
 

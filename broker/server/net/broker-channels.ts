@@ -3,12 +3,9 @@
  * reopened after a failure. A connection sends its requests in order, so a slow response delays all later
  * responses. Requests that must not wait for other requests need their own `BrokerChannels` instance.
  */
-import { NetworkError } from '../../base/network.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import { ClientConnection } from '../../client/connection/client-connection.ts'
-import type { ApiCodec } from '../../protocol/codec.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { NetworkError, type Runtime, SECOND_MS } from '../../base/index.ts'
+import { ClientConnection } from '../../client/index.ts'
+import { type ApiCodec, KafkaError } from '../../protocol/index.ts'
 
 const CONNECT_TIMEOUT_MS = 2 * SECOND_MS
 

@@ -3,18 +3,19 @@
  * and closes idle connections.
  */
 
-import { BufferPool } from '../../base/buffer-pool.ts'
-import { toPlainIpv4 } from '../../base/ip-address.ts'
-import type { Logger } from '../../base/logger.ts'
-import type {
-  NetworkConnection,
-  NetworkError,
-  NetworkListener,
-  TlsIdentity,
-  TlsServerOptions,
-} from '../../base/network.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { MIB, SECOND_MS } from '../../base/units.ts'
+import {
+  BufferPool,
+  type Logger,
+  MIB,
+  type NetworkConnection,
+  type NetworkError,
+  type NetworkListener,
+  type Runtime,
+  SECOND_MS,
+  type TlsIdentity,
+  type TlsServerOptions,
+  toPlainIpv4,
+} from '../../base/index.ts'
 import { Meter } from '../metrics/meter.ts'
 import { type ConnectionCounters, type FrameProcessor, ServerConnection } from './server-connection.ts'
 

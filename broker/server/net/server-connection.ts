@@ -5,16 +5,19 @@
  * starts. Any other request waits until all earlier requests have responses. The number of waiting requests and the
  * size of unsent responses are limited. If a limit is exceeded, the broker stops reading from the socket.
  */
-import { assert } from '../../base/assert.ts'
-import { SLICE_MS } from '../../base/background-work.ts'
-import { BoundedQueue } from '../../base/bounded-queue.ts'
-import { type BufferPool, MIN_POOLED_BYTES } from '../../base/buffer-pool.ts'
-import type { Clock } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import type { NetworkConnection } from '../../base/network.ts'
-import { MIB } from '../../base/units.ts'
-import { FrameAssembler } from '../../protocol/frame.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import {
+  assert,
+  BoundedQueue,
+  type BufferPool,
+  type Clock,
+  describeError,
+  type Logger,
+  MIB,
+  MIN_POOLED_BYTES,
+  type NetworkConnection,
+  SLICE_MS,
+} from '../../base/index.ts'
+import { FrameAssembler, KafkaError } from '../../protocol/index.ts'
 
 /** Maximum number of requests that wait to start. Above this limit, the broker stops reading from the socket. */
 export const MAX_WAITING_FRAMES = 128

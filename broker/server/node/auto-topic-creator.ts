@@ -2,9 +2,9 @@
  * Creates a missing topic when a Metadata request asks for it, and creates each internal topic when it is first needed.
  * Controller errors are only logged, because the client has already received UNKNOWN_TOPIC_OR_PARTITION and retries.
  */
-import { describeError, type Logger } from '../../base/logger.ts'
+import { describeError, type Logger } from '../../base/index.ts'
 import { type CreateTopicsRequestTopicInput, createTopics } from '../../protocol/generated/create-topics.ts'
-import { errorNameOf } from '../../protocol/kafka-error.ts'
+import { errorNameOf } from '../../protocol/index.ts'
 import type { BrokerSettings } from '../config/broker-settings.ts'
 import type { ControllerChannel } from '../handlers/controller-channel.ts'
 import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from '../handlers/internal-topics.ts'

@@ -1,11 +1,9 @@
 /** Creates the components of a broker, and connects them. `broker-node.ts` starts and stops them. */
 
-import type { DisposableStack } from '../../base/disposable.ts'
-import type { Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
+import type { DisposableStack, Logger, Runtime } from '../../base/index.ts'
 import { alterPartition } from '../../protocol/generated/alter-partition.ts'
 import { assignReplicasToDirs } from '../../protocol/generated/assign-replicas-to-dirs.ts'
-import type { AccessControl } from '../../security/access-control.ts'
+import type { AccessControl } from '../../security/index.ts'
 import { BrokerLogLevels } from '../config/broker-log-levels.ts'
 import type { BrokerSettings } from '../config/broker-settings.ts'
 import { securitySettingsFrom } from '../config/security-settings.ts'

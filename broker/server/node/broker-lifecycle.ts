@@ -2,14 +2,10 @@
  * Registers a broker with the controller, sends its heartbeats, and performs its controlled shutdown. The
  * controller decides whether the broker is fenced.
  */
-import { type Clock, delay } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { type Clock, delay, describeError, type Logger, SECOND_MS } from '../../base/index.ts'
 import { brokerHeartbeat } from '../../protocol/generated/broker-heartbeat.ts'
 import { brokerRegistration } from '../../protocol/generated/broker-registration.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import type { Uuid } from '../../protocol/reader.ts'
-import { type ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorNameOf, KafkaError, type Uuid } from '../../protocol/index.ts'
 import type { ControllerChannel } from '../handlers/controller-channel.ts'
 import type { EndpointImage } from '../metadata/brokers.ts'
 import { FEATURES } from '../metadata/features.ts'

@@ -3,11 +3,9 @@
  * traffic uses the first one, `PLAINTEXT`. With security, it uses any of them, or the listener `INTERNAL`.
  */
 
-import { BufferPool } from '../../base/buffer-pool.ts'
-import type { Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import type { KafkaRelease } from '../../model/kafka-releases.ts'
-import type { AccessControl } from '../../security/access-control.ts'
+import { BufferPool, type Logger, type Runtime } from '../../base/index.ts'
+import type { KafkaRelease } from '../../model/index.ts'
+import type { AccessControl } from '../../security/index.ts'
 import type { BrokerObserver } from '../applications/observer/broker-observer.ts'
 import {
   CONTROLLER_LISTENER,

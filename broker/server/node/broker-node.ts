@@ -4,12 +4,8 @@
  * its parts.
  */
 
-import { runInSlices } from '../../base/background-work.ts'
-import { DisposableStack } from '../../base/disposable.ts'
-import type { Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { DisposableStack, type Logger, type Runtime, runInSlices, SECOND_MS } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { FailedDirectory } from '../log/directories/log-directories.ts'
 import type { ImageChanges } from '../metadata/cluster-image.ts'
 import { CONFIG_RESOURCE } from '../metadata/configs.ts'

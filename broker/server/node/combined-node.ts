@@ -2,9 +2,7 @@
  * A node with both roles: a controller and a broker in one process. Each role has its own listener. The broker
  * connects to the quorum over TCP, just as it would from a separate node.
  */
-import { DisposableStack } from '../../base/disposable.ts'
-import type { Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
+import { DisposableStack, type Logger, type Runtime } from '../../base/index.ts'
 import { startBrokerNode } from './broker-node.ts'
 import { startControllerNode } from './controller-node.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'

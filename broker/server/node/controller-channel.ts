@@ -2,14 +2,9 @@
  * The connection from a broker to the active controller. Opens one connection per controller, on demand.
  * Retries a request for up to 5 seconds if it could not be sent or if a standby controller rejected it.
  */
-import { delay } from '../../base/clock.ts'
-import { NetworkError } from '../../base/network.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import { ClientConnection } from '../../client/connection/client-connection.ts'
-import type { ApiCodec } from '../../protocol/codec.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { delay, NetworkError, type Runtime, SECOND_MS } from '../../base/index.ts'
+import { ClientConnection } from '../../client/index.ts'
+import { type ApiCodec, type ErrorName, errorCode, KafkaError } from '../../protocol/index.ts'
 import type { ControllerChannel } from '../handlers/controller-channel.ts'
 import type { QuorumLeaderTracker } from './quorum-leader-tracker.ts'
 

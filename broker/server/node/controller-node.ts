@@ -3,12 +3,8 @@
  * and other controllers.
  */
 
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import { DisposableStack } from '../../base/disposable.ts'
-import type { Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { MIB } from '../../base/units.ts'
-import { NEWEST_RELEASE } from '../../model/kafka-releases.ts'
+import { BoundedCache, DisposableStack, type Logger, MIB, type Runtime } from '../../base/index.ts'
+import { NEWEST_RELEASE } from '../../model/index.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import { CONTROLLER_LISTENER, usesSasl } from '../cluster/node-security.ts'
 import { validateTopicConfigs } from '../config/alter.ts'

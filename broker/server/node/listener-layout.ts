@@ -1,6 +1,6 @@
 /** Selects the listeners on which the nodes of a secured cluster connect to each other. */
 
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import {
   CONTROLLER_LISTENER,
   INTERNAL_LISTENER,

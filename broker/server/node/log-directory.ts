@@ -3,11 +3,8 @@
  * cluster. That file is written only once.
  */
 
-import { DiskError } from '../../base/disk.ts'
-import { describeError } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import { DiskError, describeError, type Runtime } from '../../base/index.ts'
+import { KafkaError, type Uuid } from '../../protocol/index.ts'
 import { readMetaProperties, writeMetaProperties } from '../log/checkpoint.ts'
 import type { CheckedDirectory } from '../log/directories/log-directories.ts'
 import { newUuid } from './new-uuid.ts'

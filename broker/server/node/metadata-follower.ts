@@ -5,14 +5,18 @@
  * failure can still be the leader or in the ISR.
  */
 
-import { collectInSlices } from '../../base/background-work.ts'
-import type { Clock } from '../../base/clock.ts'
-import { delay } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { MIB, SECOND_MS } from '../../base/units.ts'
+import {
+  type Clock,
+  collectInSlices,
+  delay,
+  describeError,
+  type Logger,
+  MIB,
+  SECOND_MS,
+} from '../../base/index.ts'
 import { fetch } from '../../protocol/generated/fetch.ts'
 import { fetchSnapshot } from '../../protocol/generated/fetch-snapshot.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
+import { errorNameOf, KafkaError } from '../../protocol/index.ts'
 import type { ControllerChannel } from '../handlers/controller-channel.ts'
 import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { loadSnapshot } from '../metadata/load-snapshot.ts'

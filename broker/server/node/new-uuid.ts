@@ -1,5 +1,5 @@
-import type { Random } from '../../base/random.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import type { Random } from '../../base/index.ts'
+import type { Uuid } from '../../protocol/index.ts'
 
 /**
  * Returns a random version 4 UUID in Kafka's 22-character format. The first character is never a dash,

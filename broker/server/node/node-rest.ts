@@ -3,7 +3,7 @@
  * answers at once, and retention and transaction timeouts follow the real time. See docs/internals/rest.md.
  */
 
-import { SECOND_MS } from '../../base/units.ts'
+import { SECOND_MS } from '../../base/index.ts'
 import { REST_FACTOR, type RunningClock } from './running-clock.ts'
 
 /** The rest of one node. */

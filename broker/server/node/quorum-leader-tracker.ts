@@ -2,7 +2,7 @@
  * Stores which controller this broker believes to be active. All of the broker's channels to the controller share one
  * tracker.
  */
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 import type { ControllerAddress } from './node-options.ts'
 
 /** Tracks the active controller. */

@@ -3,21 +3,22 @@
  * unsupported API versions. A malformed request closes the connection. A failed assertion crashes the worker.
  */
 
-import { assert } from '../../base/assert.ts'
-import { BufferPool } from '../../base/buffer-pool.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { fieldsOf } from '../../base/objects.ts'
-import type { KafkaRelease } from '../../model/kafka-releases.ts'
-import type { AnyApiCodec } from '../../protocol/codec.ts'
-import { decodeRequestHeader } from '../../protocol/decode-request-header.ts'
+import { assert, BufferPool, describeError, fieldsOf, type Logger } from '../../base/index.ts'
+import type { KafkaRelease } from '../../model/index.ts'
 import { apiVersions } from '../../protocol/generated/api-versions.ts'
 import { saslAuthenticate } from '../../protocol/generated/sasl-authenticate.ts'
 import { saslHandshake } from '../../protocol/generated/sasl-handshake.ts'
-import { encodeResponseHeader, type RequestHeader } from '../../protocol/header.ts'
-import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
-import { Reader } from '../../protocol/reader.ts'
-import { Writer } from '../../protocol/writer.ts'
-import type { SaslAuthentication } from '../../security/sasl/authentication.ts'
+import {
+  type AnyApiCodec,
+  decodeRequestHeader,
+  encodeResponseHeader,
+  errorCode,
+  KafkaError,
+  Reader,
+  type RequestHeader,
+  Writer,
+} from '../../protocol/index.ts'
+import type { SaslAuthentication } from '../../security/index.ts'
 import type { IncomingRequest, ObservedCall } from '../applications/observer/observed-call.ts'
 import { advertisedApiVersions } from '../handlers/18-api-versions.ts'
 import {

@@ -1,9 +1,8 @@
 /** What a broker does for tests, beside the Kafka protocol. */
 
-import { assert } from '../../base/assert.ts'
-import { type Clock, delay } from '../../base/clock.ts'
-import { isOwnClient } from '../../model/applications/client-name.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { assert, type Clock, delay } from '../../base/index.ts'
+import { isOwnClient } from '../../model/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { BrokerTask, TaskResult } from '../cluster/control-messages.ts'
 import type { LogManager } from '../log/directories/log-manager.ts'
 import type { PartitionLog } from '../log/partition-log.ts'

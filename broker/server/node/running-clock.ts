@@ -3,8 +3,7 @@
  * process, all peers seem overdue, although they had no chance to be heard. Kafka counts such time. Loupe does not,
  * because a laptop stalls far more often than a server, and all nodes stall together.
  */
-import type { CancelTimer, Clock } from '../../base/clock.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { type CancelTimer, type Clock, SECOND_MS } from '../../base/index.ts'
 
 /** An idle thread looks at the time this often, so that a longer silence means that it did not run. */
 const TICK_MS = SECOND_MS

@@ -4,14 +4,15 @@
  * unknown schema.
  */
 import pLimit from 'p-limit'
-import type { Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { type CompactedTopicReader, KafkaClient } from '../../client/library.ts'
-import type { StoredSchema } from '../../client/registry/registry-types.ts'
-import { schemaGuid } from '../../client/registry/schema-guid.ts'
-import { RETIRED_SUBJECT } from '../../client/registry/subject-name.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { SchemaIdOrGuid } from '../../protocol/schema-frame.ts'
+import type { Logger, Runtime } from '../../base/index.ts'
+import {
+  type CompactedTopicReader,
+  KafkaClient,
+  RETIRED_SUBJECT,
+  type StoredSchema,
+  schemaGuid,
+} from '../../client/index.ts'
+import { KafkaError, type SchemaIdOrGuid } from '../../protocol/index.ts'
 import type { SchemaLookup } from '../handlers/produce/schema-lookup.ts'
 import { parseSchemaChange, recordNameOf } from './schema-records.ts'
 

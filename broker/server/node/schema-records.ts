@@ -3,8 +3,8 @@
  * starts fast.
  */
 
-import { fieldsOf, tryParseJson } from '../../base/objects.ts'
-import type { StoredSchema } from '../../client/registry/registry-types.ts'
+import { fieldsOf, tryParseJson } from '../../base/index.ts'
+import type { StoredSchema } from '../../client/index.ts'
 
 /**
  * A change to one version of a subject. Soft-deleted versions still pass validation. `stored` is null after a permanent

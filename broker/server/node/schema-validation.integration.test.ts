@@ -1,7 +1,9 @@
 /** Tests broker-side schema validation. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, systemRuntime } from '../../index.ts'
+import { KafkaClient } from '../../client/index.ts'
+import type { RunningCluster } from '../../launch/index.ts'
 import { withSchemaFrame } from '../../protocol/schema-frame.ts'
+import { systemRuntime } from '../../system/index.ts'
 import { startTestCluster } from '../../testing/start-test-cluster.ts'
 
 let cluster: RunningCluster

@@ -1,11 +1,7 @@
 /** Creates the components for share groups on a broker. */
 
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { Clock } from '../../base/clock.ts'
-import type { Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import { type KafkaRelease, maxFeatureLevel } from '../../model/kafka-releases.ts'
+import { BoundedCache, type Clock, type Logger, type Runtime, SECOND_MS } from '../../base/index.ts'
+import { type KafkaRelease, maxFeatureLevel } from '../../model/index.ts'
 import type { ClusterConfigs } from '../metadata/cluster-configs.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { CONFIG_RESOURCE } from '../metadata/configs.ts'

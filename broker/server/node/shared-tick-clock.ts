@@ -1,5 +1,4 @@
-import type { Clock } from '../../base/clock.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { type Clock, SECOND_MS } from '../../base/index.ts'
 
 /**
  * Returns a clock that runs all periodic tasks with an interval of whole seconds from one timer, because waking the

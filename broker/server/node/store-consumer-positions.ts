@@ -1,7 +1,5 @@
-import { type Disk, DiskError } from '../../base/disk.ts'
-import type { Logger } from '../../base/logger.ts'
-import { libraryOf } from '../../model/client-software.ts'
-import { CONSUMER_POSITIONS_FILE, encodeConsumerPositions } from '../../model/consumer-positions.ts'
+import { type Disk, DiskError, type Logger } from '../../base/index.ts'
+import { CONSUMER_POSITIONS_FILE, encodeConsumerPositions, libraryOf } from '../../model/index.ts'
 import type { GroupCoordinator } from '../group/coordinator.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
 

@@ -3,7 +3,7 @@
  * process.
  */
 import type { MessagePort } from 'node:worker_threads'
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 import type { WorkerMessage } from '../cluster/control-messages.ts'
 
 /** Exchanges messages with the supervisor. */

@@ -5,16 +5,15 @@
 
 import { readSync } from 'node:fs'
 import { isMainThread, parentPort } from 'node:worker_threads'
-import { DiskError } from '../../base/disk.ts'
-import { createLogger, describeError } from '../../base/logger.ts'
-import { NetworkError } from '../../base/network.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { createNodeDisk } from '../../system/runtime/node-disk.ts'
-import { tcpNetwork } from '../../system/runtime/node-network.ts'
-import { systemClock } from '../../system/runtime/system-clock.ts'
-import { systemRandom } from '../../system/runtime/system-random.ts'
-import { trimHeapWhenCalm } from '../../system/threads/trim-heap.ts'
+import { createLogger, DiskError, describeError, NetworkError, type Runtime } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
+import {
+  createNodeDisk,
+  systemClock,
+  systemRandom,
+  tcpNetwork,
+  trimHeapWhenCalm,
+} from '../../system/index.ts'
 import { BrokerObserver } from '../applications/observer/broker-observer.ts'
 import {
   asSupervisorMessage,

@@ -3,8 +3,7 @@
  * wins. If a client exceeds a quota, the broker responds immediately and then stops reading from that client for the
  * throttle time (KIP-219). Source: ClientQuotaManager.
  */
-import type { Clock } from '../../base/clock.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { type Clock, SECOND_MS } from '../../base/index.ts'
 import type { ClientQuotaRecordEntity } from '../../protocol/generated/client-quota-record.ts'
 import { RateWindow, type WindowSize } from './rate-window.ts'
 

@@ -3,7 +3,7 @@
  * N - 1 sample periods. Without this minimum, the first values would be divided by a very short time, and the resulting
  * rate would exceed any quota.
  */
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 
 /** The size of a window: its number of samples and the duration of each sample. */
 export interface WindowSize {

@@ -10,8 +10,7 @@
  * All transitions of role, epoch and vote are in one class, because they must stay consistent. Source: KIP-595, KIP-996
  * (pre-vote).
  */
-import { assert } from '../../base/assert.ts'
-import type { Random } from '../../base/random.ts'
+import { assert, type Random } from '../../base/index.ts'
 
 /** The role of a voter. A `prospective` voter has sent pre-vote requests. */
 export type RaftRole = 'unattached' | 'follower' | 'prospective' | 'candidate' | 'leader'

@@ -3,16 +3,13 @@
  * proposals of many partitions. At most one request is in flight. After a failure, proposals that are still valid
  * are sent again.
  */
-import { type Clock, delay } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
+import { type Clock, delay, describeError, type Logger } from '../../base/index.ts'
 import type {
   AlterPartitionRequestInput,
   AlterPartitionRequestPartitionInput,
   AlterPartitionResponse,
 } from '../../protocol/generated/alter-partition.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import type { Uuid } from '../../protocol/reader.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorNameOf, KafkaError, type Uuid } from '../../protocol/index.ts'
 import type { IsrProposal, Partition } from './partition.ts'
 
 /** Backoff after a failed request. */

@@ -1,6 +1,5 @@
-import type { Clock } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { type Clock, describeError, type Logger } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { Partition } from './partition.ts'
 
 const FLUSH_RETRY_MS = 1_000

@@ -2,15 +2,12 @@
  * Reports the log directories of this broker's replicas to the controller. This module does not queue assignments. It
  * compares the local logs with the metadata image and reports the differences. Source: KIP-858.
  */
-import type { CancelTimer, Clock } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { type CancelTimer, type Clock, describeError, type Logger, SECOND_MS } from '../../base/index.ts'
 import type {
   AssignReplicasToDirsRequestInput,
   AssignReplicasToDirsResponse,
 } from '../../protocol/generated/assign-replicas-to-dirs.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import { errorNameOf, KafkaError, type Uuid } from '../../protocol/index.ts'
 
 /** Maximum number of replicas per request, as in Kafka. */
 export const MAX_ASSIGNMENTS_PER_REQUEST = 2_250

@@ -9,7 +9,7 @@ import type {
   FetchRequestPartitionInput,
   FetchRequestTopicInput,
 } from '../../protocol/generated/fetch.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import type { Uuid } from '../../protocol/index.ts'
 
 /** The fetch position of a partition. */
 export interface FetchPosition {

@@ -1,14 +1,14 @@
 /** Answers ListOffsets from the local part of a log. */
-import type { Int64 } from '../../base/int64.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import type { Int64 } from '../../base/index.ts'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_PENDING_UPLOAD_TIMESTAMP,
   EARLIEST_TIMESTAMP,
+  KafkaError,
   LATEST_TIERED_TIMESTAMP,
   LATEST_TIMESTAMP,
   MAX_TIMESTAMP,
-} from '../../protocol/special-timestamps.ts'
+} from '../../protocol/index.ts'
 import type { TimestampedOffset } from '../log/log-types.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 

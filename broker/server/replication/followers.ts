@@ -3,7 +3,7 @@
  * last caught up. `Partition` uses this state to decide on ISR and high watermark changes. All times are monotonic
  * milliseconds.
  */
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 
 /** A fetch request from a follower. */
 export interface FollowerFetch {

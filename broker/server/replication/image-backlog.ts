@@ -4,7 +4,7 @@
  * with the first partition.
  */
 
-import type { Uuid } from '../../protocol/reader.ts'
+import type { Uuid } from '../../protocol/index.ts'
 import type { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import type { PartitionImage, TopicImage } from '../metadata/topics.ts'
 

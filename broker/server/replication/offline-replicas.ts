@@ -1,6 +1,5 @@
-import type { CancelTimer, Clock } from '../../base/clock.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import { type CancelTimer, type Clock, SECOND_MS } from '../../base/index.ts'
+import type { Uuid } from '../../protocol/index.ts'
 import { partitionDirectoryName } from '../log/segments/segment-names.ts'
 import { ImageChanges } from '../metadata/cluster-image.ts'
 

@@ -6,13 +6,8 @@
  * only a leader appends records from clients; a record is written to the log before it is acknowledged.
  */
 
-import { assert } from '../../base/assert.ts'
-import type { Allocate } from '../../base/buffer-pool.ts'
-import type { Clock } from '../../base/clock.ts'
-import type { Int64 } from '../../base/int64.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { Uuid } from '../../protocol/reader.ts'
-import { MAX_TIMESTAMP } from '../../protocol/special-timestamps.ts'
+import { type Allocate, assert, type Clock, type Int64 } from '../../base/index.ts'
+import { KafkaError, MAX_TIMESTAMP, type Uuid } from '../../protocol/index.ts'
 import type { AppendOrigin, AppendResult, ReadResult, TimestampedOffset } from '../log/log-types.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import type { RemoteReader } from '../log/remote/remote-reader.ts'

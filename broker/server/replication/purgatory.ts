@@ -3,8 +3,7 @@
  * that wait for the high watermark. Each operation watches a list of partitions and has a timeout. It completes exactly
  * once. The number of operations is limited.
  */
-import { assert } from '../../base/assert.ts'
-import type { Clock } from '../../base/clock.ts'
+import { assert, type Clock } from '../../base/index.ts'
 
 /**
  * Maximum number of waiting operations per purgatory. If the limit is reached, new operations complete

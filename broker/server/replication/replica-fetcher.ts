@@ -6,23 +6,28 @@
  * image; a response for an older epoch, or for a removed partition, is ignored.
  */
 
-import { BufferPool } from '../../base/buffer-pool.ts'
-import type { CancelTimer } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { NetworkError } from '../../base/network.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { MIB, SECOND_MS } from '../../base/units.ts'
-import { ClientConnection } from '../../client/connection/client-connection.ts'
+import {
+  BufferPool,
+  type CancelTimer,
+  describeError,
+  type Logger,
+  MIB,
+  NetworkError,
+  type Runtime,
+  SECOND_MS,
+} from '../../base/index.ts'
+import { ClientConnection } from '../../client/index.ts'
 import { type FetchResponse, type FetchResponsePartition, fetch } from '../../protocol/generated/fetch.ts'
 import { listOffsets } from '../../protocol/generated/list-offsets.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_TIMESTAMP,
+  type ErrorName,
+  errorNameOf,
+  KafkaError,
   LATEST_TIERED_TIMESTAMP,
   LATEST_TIMESTAMP,
-} from '../../protocol/special-timestamps.ts'
+} from '../../protocol/index.ts'
 import type { LeaderTiers } from '../log/remote/rebuild-checkpoint.ts'
 import { Meter } from '../metrics/meter.ts'
 import { type FetchPosition, FollowerFetchSession, partitionKey } from './fetch-session.ts'

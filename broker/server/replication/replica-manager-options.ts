@@ -1,5 +1,4 @@
-import type { Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
+import type { Logger, Runtime } from '../../base/index.ts'
 import type {
   AlterPartitionRequestInput,
   AlterPartitionResponse,

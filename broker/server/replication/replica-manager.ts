@@ -4,12 +4,15 @@
  * request needs a partition with a pending change, the manager applies that change immediately.
  */
 
-import { assert } from '../../base/assert.ts'
-import { runInSlices } from '../../base/background-work.ts'
-import type { CancelTimer, Clock } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import {
+  assert,
+  type CancelTimer,
+  type Clock,
+  describeError,
+  type Logger,
+  runInSlices,
+} from '../../base/index.ts'
+import { KafkaError, type Uuid } from '../../protocol/index.ts'
 import type { FailedDirectory, LogDirectories } from '../log/directories/log-directories.ts'
 import type { AppendOrigin, AppendResult } from '../log/log-types.ts'
 import { findFullDiskError } from '../log/storage-error.ts'

@@ -1,4 +1,4 @@
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 import type { PartitionImage } from '../metadata/topics.ts'
 import { Meter } from '../metrics/meter.ts'
 import { TopicMetrics } from '../metrics/topic-metrics.ts'

@@ -6,12 +6,8 @@
  * that is flushed to disk in the original is also flushed in the copy. If the original was truncated, the copy is
  * truncated first, based on leader epochs.
  */
-import { assert } from '../../base/assert.ts'
-import { type Clock, delay } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KIB, MIB } from '../../base/units.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { splitBatches } from '../../protocol/record-batch.ts'
+import { assert, type Clock, delay, describeError, KIB, type Logger, MIB } from '../../base/index.ts'
+import { KafkaError, splitBatches } from '../../protocol/index.ts'
 import type { LogDirectories } from '../log/directories/log-directories.ts'
 import type { LogManager } from '../log/directories/log-manager.ts'
 import type { PartitionLog } from '../log/partition-log.ts'

@@ -2,7 +2,7 @@
  * Measures the rate of throttled replication, as Kafka does. The fetch code decides which replicas to throttle.
  * Source: KIP-73.
  */
-import type { Clock } from '../../base/clock.ts'
+import type { Clock } from '../../base/index.ts'
 import { RateWindow, type WindowSize } from '../quota/rate-window.ts'
 
 /**

@@ -1,6 +1,5 @@
 /** Finds batches of aborted transactions. */
-import { type AbortedTransaction, AbortedTransactionFilter } from '../../protocol/aborted-transactions.ts'
-import { splitBatches } from '../../protocol/record-batch.ts'
+import { type AbortedTransaction, AbortedTransactionFilter, splitBatches } from '../../protocol/index.ts'
 import type { BatchSpan } from './ranges.ts'
 
 /**

@@ -1,5 +1,5 @@
 /** Validates acknowledgements and groups consecutive offsets with the same acknowledge type into ranges. */
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { MAX_ACKNOWLEDGEMENT_BATCHES } from './limits.ts'
 
 /**

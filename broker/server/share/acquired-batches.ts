@@ -1,5 +1,5 @@
 /** Computes the offset ranges of fetched record batches, and selects the batches that contain acquired records. */
-import { splitBatches } from '../../protocol/record-batch.ts'
+import { splitBatches } from '../../protocol/index.ts'
 import type { AcquiredRange, BatchSpan } from './ranges.ts'
 
 const NO_RECORDS = Buffer.alloc(0)

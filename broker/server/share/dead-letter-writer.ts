@@ -5,16 +5,17 @@
  * it stores any state, so that an outage of the topic loses nothing. Both drop a dead letter that the configs do not allow.
  */
 
-import { assert } from '../../base/assert.ts'
-import { type Clock, delay } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KIB } from '../../base/units.ts'
+import { assert, type Clock, delay, describeError, KIB, type Logger } from '../../base/index.ts'
 import { createTopics } from '../../protocol/generated/create-topics.ts'
 import { produce } from '../../protocol/generated/produce.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import type { RecordInput } from '../../protocol/record.ts'
-import { splitBatches } from '../../protocol/record-batch.ts'
-import { decodeRecords, encodeBatch } from '../../protocol/record-batch-records.ts'
+import {
+  decodeRecords,
+  encodeBatch,
+  errorNameOf,
+  KafkaError,
+  type RecordInput,
+  splitBatches,
+} from '../../protocol/index.ts'
 import { isTrue } from '../config/definition.ts'
 import { resolveBrokerConfig } from '../config/resolve.ts'
 import type { ClusterConfigs } from '../metadata/cluster-configs.ts'

@@ -1,6 +1,5 @@
 import { listOffsets } from '../../protocol/generated/list-offsets.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import { LATEST_TIMESTAMP } from '../../protocol/special-timestamps.ts'
+import { errorNameOf, KafkaError, LATEST_TIMESTAMP } from '../../protocol/index.ts'
 import type { TopicsImage } from '../metadata/topics.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'

@@ -13,8 +13,8 @@
  * ranges with the same state.
  */
 
-import { assert } from '../../base/assert.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { assert } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { type AcknowledgementBatch, toAcknowledgementRanges } from './acknowledgements.ts'
 import { Deliveries, planFirstDeliveries, selectRedelivery } from './deliveries.ts'
 import { MAX_IN_FLIGHT_RANGES } from './limits.ts'

@@ -1,4 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 
 /**
  * Converts a share coordinator error to the error that the partition leader returns to group members. A retriable error

@@ -1,5 +1,5 @@
 /** Fixed limits and timeouts for share groups. */
-import { MIB, MINUTE_MS, SECOND_MS } from '../../base/units.ts'
+import { MIB, MINUTE_MS, SECOND_MS } from '../../base/index.ts'
 
 /** Maximum number of share partitions per broker. */
 export const MAX_SHARE_PARTITIONS = 50_000

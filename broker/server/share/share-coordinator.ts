@@ -6,9 +6,8 @@
  * epoch are fenced. Source: KIP-932.
  */
 
-import type { Clock } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { type Clock, describeError, type Logger } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'
 import { ShardManager } from '../coordinator/shard-manager.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'

@@ -2,9 +2,8 @@
  * The share partitions of this broker. A share partition is created by the first fetch of a group. It is closed when
  * this broker stops being the partition leader, or when no member of the group has a session with this broker.
  */
-import type { Clock } from '../../base/clock.ts'
-import type { Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import type { Clock, Logger } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { Partition } from '../replication/partition.ts'
 import type { LeadershipListener, ReplicaManager } from '../replication/replica-manager.ts'
 import { type DeadLetterWriter } from './dead-letter-writer.ts'

@@ -4,11 +4,8 @@
  * this broker stops being the leader, or when the share coordinator fences this broker. The next leader then loads the
  * stored state.
  */
-import type { Allocate } from '../../base/buffer-pool.ts'
-import type { CancelTimer, Clock } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type Allocate, type CancelTimer, type Clock, describeError, type Logger } from '../../base/index.ts'
+import { type ErrorName, KafkaError } from '../../protocol/index.ts'
 import type { ReadResult } from '../log/log-types.ts'
 import type { Partition } from '../replication/partition.ts'
 import { findAbortedRanges } from './aborted-batches.ts'

@@ -1,4 +1,4 @@
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
 import { type AcknowledgementBatch, renewsLocks } from './acknowledgements.ts'
 import type { ShareGroupConfig } from './group-config.ts'

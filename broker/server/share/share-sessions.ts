@@ -5,9 +5,8 @@
  *
  * Source: KIP-932, ShareSessionCache.
  */
-import { assert } from '../../base/assert.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import { assert } from '../../base/index.ts'
+import { KafkaError, type Uuid } from '../../protocol/index.ts'
 import { MAX_SESSION_PARTITIONS } from './limits.ts'
 
 /** The session epoch that opens a share session. */

@@ -4,7 +4,7 @@
  * For each offset, the state with the higher delivery count wins. If the counts are equal, the higher `deliveryState`
  * value wins. A duplicate or outdated change therefore has no effect. Source: KIP-932, PersisterStateBatchCombiner.
  */
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 
 /** Offsets with the same stored state; both ends are inclusive. */
 export interface StateBatch {

@@ -3,9 +3,8 @@
  * broker, and retries while a coordinator is moving to another broker. To preserve order, at most one request is in
  * flight per broker, group and API.
  */
-import type { Clock } from '../../base/clock.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import type { Clock } from '../../base/index.ts'
+import { type ErrorName, KafkaError } from '../../protocol/index.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
 import {
   MAX_PARTITIONS_PER_PERSIST,

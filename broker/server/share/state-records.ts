@@ -7,9 +7,7 @@ import { shareSnapshotKey } from '../../protocol/generated/share-snapshot-key.ts
 import { shareSnapshotValue } from '../../protocol/generated/share-snapshot-value.ts'
 import { shareUpdateKey } from '../../protocol/generated/share-update-key.ts'
 import { shareUpdateValue } from '../../protocol/generated/share-update-value.ts'
-import { Reader } from '../../protocol/reader.ts'
-import { encodeBatch } from '../../protocol/record-batch-records.ts'
-import { Writer } from '../../protocol/writer.ts'
+import { encodeBatch, Reader, Writer } from '../../protocol/index.ts'
 import type { StateBatch } from './state-batches.ts'
 import type { SharePartitionKey } from './state-store.ts'
 

@@ -1,16 +1,13 @@
 /**
  * Requests to share coordinators on other brokers. Each request can contain several partitions of one group.
  */
-import { unreachable } from '../../base/assert.ts'
-import { groupBy } from '../../base/group-by.ts'
-import type { ApiCodec } from '../../protocol/codec.ts'
+import { groupBy, unreachable } from '../../base/index.ts'
 import { deleteShareGroupState } from '../../protocol/generated/delete-share-group-state.ts'
 import { initializeShareGroupState } from '../../protocol/generated/initialize-share-group-state.ts'
 import { readShareGroupState } from '../../protocol/generated/read-share-group-state.ts'
 import { readShareGroupStateSummary } from '../../protocol/generated/read-share-group-state-summary.ts'
 import { writeShareGroupState } from '../../protocol/generated/write-share-group-state.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import type { Uuid } from '../../protocol/reader.ts'
+import { type ApiCodec, errorNameOf, KafkaError, type Uuid } from '../../protocol/index.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
 import type { Outcome, SharePartitionKey, StateSummary, StoredState } from './state-store.ts'
 

@@ -1,6 +1,6 @@
 /** Manages the share partition states that are stored in one partition of `__share_group_state`. */
-import type { Clock } from '../../base/clock.ts'
-import type { BatchHeader } from '../../protocol/record-batch.ts'
+import type { Clock } from '../../base/index.ts'
+import type { BatchHeader } from '../../protocol/index.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
 import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
 import { MAX_REWRITTEN_SNAPSHOTS } from './limits.ts'

@@ -1,7 +1,7 @@
 /**
  * Partition leaders and the group coordinator use this interface to access the stored state of share groups.
  */
-import type { Uuid } from '../../protocol/reader.ts'
+import type { Uuid } from '../../protocol/index.ts'
 import type { StateBatch } from './state-batches.ts'
 
 /** Identifies a share partition: a partition as read by one share group. */

@@ -5,8 +5,8 @@
  * Invariants: requests with an older leader epoch or state epoch are fenced; the start offset never decreases
  * within a state epoch.
  */
-import { assert } from '../../base/assert.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { assert } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import { MAX_STATE_BATCHES, MAX_STATES_PER_PARTITION } from './limits.ts'
 import { combineStateBatches } from './state-batches.ts'
 import type { ShareSnapshot, ShareStateRecord, ShareUpdate } from './state-records.ts'

@@ -3,13 +3,16 @@
  * Validates the pushed metrics and keeps the latest values of each client.
  */
 
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { Clock } from '../../base/clock.ts'
-import { MIB } from '../../base/units.ts'
-import { compressionIdByName, compressionNameById, decompress } from '../../protocol/compression/codec.ts'
-import { crc32c } from '../../protocol/crc32c.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { type Uuid, ZERO_UUID } from '../../protocol/reader.ts'
+import { BoundedCache, type Clock, MIB } from '../../base/index.ts'
+import {
+  compressionIdByName,
+  compressionNameById,
+  crc32c,
+  decompress,
+  KafkaError,
+  type Uuid,
+  ZERO_UUID,
+} from '../../protocol/index.ts'
 import {
   type ClientAttribute,
   DEFAULT_PUSH_INTERVAL_MS,

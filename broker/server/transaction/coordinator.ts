@@ -6,11 +6,8 @@
  * its partitions, even if another broker becomes the coordinator; a new producer fences all earlier producers with the
  * same transactional id.
  */
-import { assert } from '../../base/assert.ts'
-import { delay } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { assert, delay, describeError, type Logger, type Runtime } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'
 import { ShardManager } from '../coordinator/shard-manager.ts'
 import type { Partition } from '../replication/partition.ts'

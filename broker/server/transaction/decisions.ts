@@ -2,7 +2,7 @@
  * Computes the outcome of EndTxn and InitProducerId requests from the stored state of a transaction. The functions are
  * pure. Source: Kafka's TransactionCoordinator and TransactionMetadata.
  */
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import {
   belongsToProducer,
   isEnding,

@@ -2,13 +2,9 @@
  * Writes transaction markers to all partitions of a transaction. Markers for the same broker are sent in one request.
  * Failed writes are retried until every partition has a marker. Deleted partitions are skipped.
  */
-import { assert } from '../../base/assert.ts'
-import { type Clock, delay } from '../../base/clock.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { assert, type Clock, delay, describeError, type Logger, SECOND_MS } from '../../base/index.ts'
 import { writeTxnMarkers } from '../../protocol/generated/write-txn-markers.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorNameOf, KafkaError } from '../../protocol/index.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { NO_LEADER } from '../metadata/topics.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'

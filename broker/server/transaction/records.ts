@@ -1,10 +1,7 @@
 /** Records of `__transaction_state`. Key and value each start with an int16 version. */
 import { transactionLogKey } from '../../protocol/generated/transaction-log-key.ts'
 import { transactionLogValue } from '../../protocol/generated/transaction-log-value.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
-import { Reader } from '../../protocol/reader.ts'
-import { encodeBatch } from '../../protocol/record-batch-records.ts'
-import { Writer } from '../../protocol/writer.ts'
+import { encodeBatch, KafkaError, Reader, Writer } from '../../protocol/index.ts'
 import { NO_VALUE, TRANSACTION_STATES, type Transaction } from './transaction.ts'
 
 /** A record of `__transaction_state`. If `transaction` is null, the record is a tombstone. */

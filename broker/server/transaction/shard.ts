@@ -2,8 +2,8 @@
  * The transactions stored in one partition of `__transaction_state`. A transactional id has at most one change in
  * progress.
  */
-import type { Clock } from '../../base/clock.ts'
-import { KafkaError } from '../../protocol/kafka-error.ts'
+import type { Clock } from '../../base/index.ts'
+import { KafkaError } from '../../protocol/index.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
 import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
 import { decodeTransactionRecord, encodeTransactionRecord } from './records.ts'

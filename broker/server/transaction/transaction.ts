@@ -1,4 +1,4 @@
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 
 /** States of a transaction, as Kafka spells them. */
 export type TransactionState =

@@ -7,11 +7,9 @@
  * request. Source: Kafka's AddPartitionsToTxnManager, and ReplicaManager for the retries.
  */
 
-import { type Clock, delay } from '../../base/clock.ts'
-import { groupBy } from '../../base/group-by.ts'
+import { type Clock, delay, groupBy } from '../../base/index.ts'
 import { addPartitionsToTxn } from '../../protocol/generated/add-partitions-to-txn.ts'
-import { errorNameOf, KafkaError } from '../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../protocol/schema/errors.ts'
+import { type ErrorName, errorNameOf, KafkaError } from '../../protocol/index.ts'
 import type { VerificationGuard } from '../log/producers/verification-states.ts'
 import { Timer } from '../metrics/histogram.ts'
 import { Meter } from '../metrics/meter.ts'

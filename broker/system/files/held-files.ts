@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fieldsOf } from '../../base/objects.ts'
+import { fieldsOf } from '../../base/index.ts'
 
 const MAX_WAIT_MS = 3_000
 const RETRY_MS = 20

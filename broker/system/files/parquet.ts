@@ -1,7 +1,7 @@
 /** Converts lines of JSON to Parquet with DuckDB, for Connect, exports and SQL. Parquet cannot be written row by row. */
 
 import type { DuckDBConnection, DuckDBDataChunk } from '@duckdb/node-api'
-import { MIB } from '../../base/units.ts'
+import { MIB } from '../../base/index.ts'
 
 /** A writer keeps a whole row group in memory, and a reader much of it. */
 const ROW_GROUP_BYTES = 16 * MIB

@@ -1,6 +1,6 @@
 /** Asks the operating system when a process started, on systems without /proc. */
 import { spawnSync } from 'node:child_process'
-import { SECOND_MS } from '../../base/units.ts'
+import { SECOND_MS } from '../../base/index.ts'
 
 const TIMEOUT_MS = 10 * SECOND_MS
 

@@ -1,9 +1,13 @@
 /** Gets OAuth access tokens. All connections of a thread share one token and one pending request for each source. */
-import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { Clock } from '../../base/clock.ts'
-import { describeError } from '../../base/logger.ts'
-import { NetworkError } from '../../base/network.ts'
-import { MIB, MINUTE_MS, SECOND_MS } from '../../base/units.ts'
+import {
+  BoundedCache,
+  type Clock,
+  describeError,
+  MIB,
+  MINUTE_MS,
+  NetworkError,
+  SECOND_MS,
+} from '../../base/index.ts'
 import { resumeLogins } from './cancelled-logins.ts'
 import { readCredential } from './create-assertion.ts'
 import { parseFields, readToken } from './read-token.ts'

@@ -1,8 +1,6 @@
 import { createPrivateKey, type KeyObject, randomUUID } from 'node:crypto'
 import fs from 'node:fs/promises'
-import { describeError } from '../../base/logger.ts'
-import { fieldsOf } from '../../base/objects.ts'
-import { MIB, SECOND_MS } from '../../base/units.ts'
+import { describeError, fieldsOf, MIB, SECOND_MS } from '../../base/index.ts'
 import { parseFields } from './read-token.ts'
 import { type AssertionSettings, type Credential, TokenError } from './token-source.ts'
 

@@ -6,17 +6,18 @@
 import type http from 'node:http'
 import { unescape } from 'node:querystring'
 import { Duplex } from 'node:stream'
-import type { Clock } from '../../base/clock.ts'
 import {
+  type Clock,
+  MIB,
   type Network,
   type NetworkConnection,
   NetworkError,
   type ProxyServer,
+  raceAbort,
+  SECOND_MS,
   type TlsClientOptions,
-} from '../../base/network.ts'
-import { raceAbort } from '../../base/race-abort.ts'
-import { MIB, SECOND_MS } from '../../base/units.ts'
-import { parseKubernetesHost } from '../../model/kubernetes-host.ts'
+} from '../../base/index.ts'
+import { parseKubernetesHost } from '../../model/index.ts'
 import { feedParser } from '../ports/parser-gate.ts'
 import { getAccessToken } from './access-token.ts'
 import { nodeHttp } from './node-http.ts'

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import type http from 'node:http'
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 import { HttpError } from './http-error.ts'
 import { readLines } from './read-lines.ts'
 

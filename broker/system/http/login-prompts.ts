@@ -6,8 +6,8 @@ import { randomUUID } from 'node:crypto'
 import path from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { BroadcastChannel } from 'node:worker_threads'
-import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
-import { Listeners } from '../../model/listeners.ts'
+import { MINUTE_MS, SECOND_MS } from '../../base/index.ts'
+import { Listeners } from '../../model/index.ts'
 import { isLoginCancelled, markLoginCancelled, openCancelledLogins, toLoginKey } from './cancelled-logins.ts'
 
 /** A device code of Microsoft Entra is valid for this long. */

@@ -1,5 +1,4 @@
-import { NetworkError } from '../../base/network.ts'
-import { MIB } from '../../base/units.ts'
+import { MIB, NetworkError } from '../../base/index.ts'
 
 /** Returns the lines of a body that are not empty, as they arrive. Rejects a line of more than `maxLineLength` characters. */
 export async function* readLines(

@@ -1,5 +1,4 @@
-import { fieldsOf, tryParseJson } from '../../base/objects.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { fieldsOf, SECOND_MS, tryParseJson } from '../../base/index.ts'
 import type { AccessToken } from './token-source.ts'
 
 /** RFC 6750, section 2.1. A shorter word is a message, such as `null`. */

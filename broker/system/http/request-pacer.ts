@@ -1,5 +1,5 @@
 /** Spaces the requests to a server that is known to limit its request rate, or that has refused a request for this reason. */
-import { type Clock, delay } from '../../base/clock.ts'
+import { type Clock, delay } from '../../base/index.ts'
 
 /** Confluent Cloud allows 75 reads per second. The rest is left for other threads and applications. */
 const MAX_REQUESTS_PER_SECOND = 50

@@ -1,6 +1,6 @@
 /** Signs requests to an S3 bucket. The bucket is part of the path, which all S3 servers accept. */
 import { createHash } from 'node:crypto'
-import { percentEncode } from '../../base/percent-encode.ts'
+import { percentEncode } from '../../base/index.ts'
 
 /** A bucket and its credentials. */
 export interface S3Bucket {

@@ -1,5 +1,5 @@
 /** Remembers which of several equal servers to ask first, so that only one call waits for a server that is down. */
-import { BoundedCache } from '../../base/bounded-cache.ts'
+import { BoundedCache } from '../../base/index.ts'
 
 const MAX_LISTS = 64
 

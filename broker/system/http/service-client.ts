@@ -3,14 +3,17 @@
  * must outlast an outage adds `waitOutOutage`.
  */
 import type { z } from 'zod'
-import { backoffMs } from '../../base/backoff.ts'
-import { delay } from '../../base/clock.ts'
-import { describeError } from '../../base/logger.ts'
-import { NetworkError } from '../../base/network.ts'
-import { fieldsOf, tryParseJson } from '../../base/objects.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import { splitUrls } from '../../model/split-urls.ts'
+import {
+  backoffMs,
+  delay,
+  describeError,
+  fieldsOf,
+  NetworkError,
+  type Runtime,
+  SECOND_MS,
+  tryParseJson,
+} from '../../base/index.ts'
+import { splitUrls } from '../../model/index.ts'
 import { HttpClient, type HttpEndpoint, type HttpResponse, type OutgoingRequest } from './http-client.ts'
 import type { RequestPacer } from './request-pacer.ts'
 import { ServerOrder } from './server-order.ts'

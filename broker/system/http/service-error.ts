@@ -1,5 +1,5 @@
 /** The failure of a call to an HTTP service, and the one rule for which failures can end by themselves. */
-import { fieldsOf } from '../../base/objects.ts'
+import { fieldsOf } from '../../base/index.ts'
 
 const MAX_CAUSE_DEPTH = 8
 

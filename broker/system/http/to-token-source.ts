@@ -1,5 +1,5 @@
-import type { PinnedCertificate } from '../../base/network.ts'
-import type { OauthFields, OauthSecrets } from '../../model/oauth-settings.ts'
+import type { PinnedCertificate } from '../../base/index.ts'
+import type { OauthFields, OauthSecrets } from '../../model/index.ts'
 import type { TokenSource } from './token-source.ts'
 
 /** A field that a login can lack. */

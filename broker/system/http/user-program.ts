@@ -2,8 +2,7 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { NetworkError } from '../../base/network.ts'
-import { SECOND_MS } from '../../base/units.ts'
+import { NetworkError, SECOND_MS } from '../../base/index.ts'
 import { isLoginCancelled, toLoginKey } from './cancelled-logins.ts'
 import { LOGIN_TIMEOUT_MS, PromptReporter } from './login-prompts.ts'
 

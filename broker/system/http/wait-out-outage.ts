@@ -1,8 +1,5 @@
 /** Lets long work outlast a service that is slow, busy or away. */
-import { backoffMs } from '../../base/backoff.ts'
-import { delay } from '../../base/clock.ts'
-import type { Runtime } from '../../base/runtime.ts'
-import { MINUTE_MS } from '../../base/units.ts'
+import { backoffMs, delay, MINUTE_MS, type Runtime } from '../../base/index.ts'
 import { findServiceError } from './service-error.ts'
 
 /** Work that has waited this long fails with the cause. */

@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs'
 import type { Writable } from 'node:stream'
-import { KIB } from '../../base/units.ts'
+import { KIB } from '../../base/index.ts'
 
 /** Smaller messages use the stream, which combines corked messages into one system call. */
 export const MIN_DIRECT_WRITE_BYTES = 16 * KIB

@@ -5,18 +5,19 @@
 import net from 'node:net'
 import { type Duplex } from 'node:stream'
 import tls from 'node:tls'
-import { assert } from '../../base/assert.ts'
 import {
+  assert,
   type ConnectionHandler,
+  KIB,
   type Network,
   type NetworkConnection,
   NetworkError,
   type NetworkErrorCode,
   type NetworkListener,
+  SECOND_MS,
   type ServerCertificate,
   UnknownCertificateError,
-} from '../../base/network.ts'
-import { KIB, SECOND_MS } from '../../base/units.ts'
+} from '../../base/index.ts'
 import { openTunnel } from '../tunnels/proxy-tunnel.ts'
 import { writeDirectly } from './direct-write.ts'
 import { listenOnPort } from './port-listener.ts'

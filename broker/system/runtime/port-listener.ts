@@ -8,7 +8,7 @@
  */
 import net from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 import { claimPort, isPortInUse } from '../ports/claim-port.ts'
 import { reservePort } from '../ports/free-ports.ts'
 

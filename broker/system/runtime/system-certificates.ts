@@ -3,8 +3,7 @@ import { X509Certificate } from 'node:crypto'
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import tls from 'node:tls'
-import { describeError } from '../../base/logger.ts'
-import { MIB } from '../../base/units.ts'
+import { describeError, MIB } from '../../base/index.ts'
 
 const MAX_STORE_BYTES = 16 * MIB
 const MAX_FOLDER_FILES = 2_000

@@ -1,5 +1,5 @@
 /** Implements `Clock` with `Date.now`, `performance.now` and Node.js timers. */
-import type { CancelTimer, Clock } from '../../base/clock.ts'
+import type { CancelTimer, Clock } from '../../base/index.ts'
 
 /** Maximum delay of a Node.js timer in milliseconds. A timer with a longer delay would fire immediately. */
 const MAX_TIMER_MS = 2_147_483_647

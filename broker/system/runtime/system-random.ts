@@ -1,6 +1,6 @@
 /** Implements `Random` with unseeded random numbers from the operating system. */
 import { randomBytes, randomInt } from 'node:crypto'
-import type { Random } from '../../base/random.ts'
+import type { Random } from '../../base/index.ts'
 
 const TWO_TO_32 = 0x1_0000_0000
 

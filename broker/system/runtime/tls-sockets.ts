@@ -2,11 +2,9 @@
 
 import type net from 'node:net'
 import tls from 'node:tls'
-import { NetworkError, type TlsIdentity, type TlsServerOptions } from '../../base/network.ts'
-import { SECOND_MS } from '../../base/units.ts'
-import { NAMED_LIKE_CA } from '../../model/fixed-phrases.ts'
-import { toDistinguishedName } from '../../security/distinguished-name.ts'
-import { markAsTrustAnchors } from '../../security/key-store.ts'
+import { NetworkError, SECOND_MS, type TlsIdentity, type TlsServerOptions } from '../../base/index.ts'
+import { NAMED_LIKE_CA } from '../../model/index.ts'
+import { markAsTrustAnchors, toDistinguishedName } from '../../security/index.ts'
 
 /** A client that does not complete the handshake in this time is disconnected. */
 const HANDSHAKE_TIMEOUT_MS = 30 * SECOND_MS

@@ -1,7 +1,7 @@
 /** The counterpart of `startWorker()` that runs inside the worker thread. */
 
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 import { trimHeapWhenCalm } from './trim-heap.ts'
 
 /** The `workerData` of this thread. */

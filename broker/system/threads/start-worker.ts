@@ -1,6 +1,6 @@
 /** Starts worker threads that are not nodes of the cluster, such as the thread of the schema registry. */
 import { MessageChannel, type MessagePort } from 'node:worker_threads'
-import { AssertionError } from '../../base/assert.ts'
+import { AssertionError } from '../../base/index.ts'
 import { launchThread } from './launch.ts'
 import { STOP_MESSAGE, type WorkerStartData } from './run-worker.ts'
 import type { WorkerEntry } from './worker-entries.ts'

@@ -1,7 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import v8 from 'node:v8'
-import type { CancelTimer } from '../../base/clock.ts'
-import { MIB, MINUTE_MS, SECOND_MS } from '../../base/units.ts'
+import { type CancelTimer, MIB, MINUTE_MS, SECOND_MS } from '../../base/index.ts'
 
 const CHECK_INTERVAL_MS = 10 * SECOND_MS
 /** The collection blocks the thread, so a busy thread postpones it, and a large heap goes without it. */

@@ -4,10 +4,8 @@
  */
 import { once } from 'node:events'
 import net from 'node:net'
-import { NetworkError, type ProxyServer } from '../../base/network.ts'
-import { raceAbort } from '../../base/race-abort.ts'
-import { MIB, MINUTE_MS, SECOND_MS } from '../../base/units.ts'
-import { parseKubernetesHost } from '../../model/kubernetes-host.ts'
+import { MIB, MINUTE_MS, NetworkError, type ProxyServer, raceAbort, SECOND_MS } from '../../base/index.ts'
+import { parseKubernetesHost } from '../../model/index.ts'
 import { LOGIN_TIMEOUT_MS, PromptReporter } from '../http/login-prompts.ts'
 import {
   MAX_LOG_CHARACTERS,

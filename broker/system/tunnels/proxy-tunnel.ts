@@ -2,8 +2,8 @@
 
 import type net from 'node:net'
 import { type Duplex } from 'node:stream'
-import { NetworkError, type ProxyServer } from '../../base/network.ts'
-import { KUBERNETES_CONTEXT } from '../../model/fixed-phrases.ts'
+import { NetworkError, type ProxyServer } from '../../base/index.ts'
+import { KUBERNETES_CONTEXT } from '../../model/index.ts'
 import { nodeHttp } from '../http/node-http.ts'
 import { openKubernetesTunnel } from './kubernetes-tunnel.ts'
 import { openSshTunnel } from './ssh-tunnel.ts'

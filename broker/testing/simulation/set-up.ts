@@ -1,6 +1,6 @@
 /** Prepares a run: its topics, and the clients that the seed chooses. */
 
-import type { Admin, TopicToCreate } from '../../client/library.ts'
+import type { Admin, TopicToCreate } from '../../client/index.ts'
 import { NEWEST_RELEASE } from '../../model/kafka-releases.ts'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE, WILDCARD } from '../../security/acl.ts'
 import {

@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/assert.ts'
-import { KafkaClient } from '../../client/library.ts'
+import { KafkaClient } from '../../client/index.ts'
 import type { ClusterImage } from '../../server/metadata/cluster-image.ts'
 import { Ledger } from './checks/ledger.ts'
 import { QuorumChecks } from './checks/quorum-checks.ts'

@@ -1,10 +1,11 @@
 /** One of the two compared clusters, and the connections of one sequence to it. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaError, systemRuntime } from '#broker'
 import { ClientConnection } from '#broker/client/connection/client-connection'
 import { parseAddress } from '#broker/client/connection/parse-address'
 import { createSecuredNetwork } from '#broker/client/connection/secured-network'
+import { KafkaError } from '#broker/protocol'
 import type { AnyApiCodec } from '#broker/protocol/codec'
+import { systemRuntime } from '#broker/system'
 import { CheckFailure } from '../checks.ts'
 
 /** `root` and `anonymous` are super users. `guest` has only the rights that a sequence grants. */

@@ -1,5 +1,5 @@
 /** Starts Apache Kafka and Loupe with equal settings. */
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster, startCluster } from '#broker/launch'
 import { findFreePort, type KafkaRun, startApacheKafka } from '../apache-kafka.ts'
 import { withLoupeClient } from '../kafka-tools/tool.ts'
 import { newKafkaCommand } from '../toolchains.ts'

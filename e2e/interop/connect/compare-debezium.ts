@@ -1,7 +1,7 @@
 /** Loupe and the real Debezium capture the same generated changes. Their keys, values and schemas must be equal. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import {
   generateCaptured,
   listAllSamples,

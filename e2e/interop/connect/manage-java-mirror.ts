@@ -1,7 +1,7 @@
 /** The services behind the mirror screens create and read a mirror that a Java worker runs. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { ConnectionId } from '#contract/values'
 import { PLAINTEXT_SETTINGS } from '../../../electron/testing/connections-fixture.ts'
 import { CALL_CONTEXT, type CopyFixture, openCopyFixture } from '../../../electron/testing/copy-fixture.ts'

@@ -1,6 +1,6 @@
 /** `loupe mirror` with Java's MirrorMaker 2 and its client, and with Apache Kafka on either side. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import {
   createTopic,
   numberedRecords,

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import {
   POSTGRES_BIN,
   type PostgresServer,

@@ -2,7 +2,9 @@
 
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../../../broker/index.ts'
+import { KafkaClient } from '#broker/client'
+import { type RunningCluster, startCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '../../../broker/security/acl.ts'
 import { expectEqual } from '../checks.ts'
 import type { Command } from '../commands.ts'

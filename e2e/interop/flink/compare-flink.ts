@@ -1,7 +1,8 @@
 /** Runs queries on the built-in engine and their translations on Apache Flink, and compares the final results. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { ConnectionId } from '#contract/values'
 import { CALL_CONTEXT, type CopyFixture, openCopyFixture } from '../../../electron/testing/copy-fixture.ts'

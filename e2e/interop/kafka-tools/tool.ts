@@ -1,5 +1,6 @@
 /** Runs Kafka's command-line tools from the published jars. */
-import { KafkaClient, systemRuntime } from '../../../broker/index.ts'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import type { Command } from '../commands.ts'
 import type { Program, RunContext } from '../program.ts'
 import { javaCommand } from '../toolchains.ts'

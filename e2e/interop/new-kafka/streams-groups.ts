@@ -1,7 +1,7 @@
 /** One journey of a Streams group (KIP-1071), which must go the same way on Loupe and on Apache Kafka. */
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { GroupDescription, KafkaClient } from '../../../broker/index.ts'
+import type { GroupDescription, KafkaClient } from '#broker/client'
 import { CheckFailure, expectEqual, expectText } from '../checks.ts'
 import {
   createTopicWithValues,

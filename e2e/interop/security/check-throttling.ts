@@ -1,10 +1,11 @@
 /** Checks how a broker throttles clients that open a new connection for each request. */
-import { KafkaClient, readRecord, systemRuntime } from '#broker'
+import { KafkaClient, readRecord } from '#broker/client'
 import { ClientConnection } from '#broker/client/connection/client-connection'
 import { parseAddress } from '#broker/client/connection/parse-address'
 import { fetch } from '#broker/protocol/generated/fetch'
 import { produce } from '#broker/protocol/generated/produce'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
+import { systemRuntime } from '#broker/system'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { expectEqual } from '../checks.ts'
 

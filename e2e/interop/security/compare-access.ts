@@ -3,14 +3,16 @@
  * ACLs, and with all of them. Compares every response field.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createClientRuntime, KafkaClient, type SaslLogin, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { KafkaClient, type SaslLogin } from '#broker/client'
 import { ClientConnection } from '#broker/client/connection/client-connection'
 import { parseAddress } from '#broker/client/connection/parse-address'
+import { createClientRuntime } from '#broker/launch'
 import { findCoordinator } from '#broker/protocol/generated/find-coordinator'
 import { errorCode } from '#broker/protocol/kafka-error'
 import { ZERO_UUID } from '#broker/protocol/reader'
 import { brokerHandlerTable } from '#broker/server/handlers/table'
+import { systemRuntime } from '#broker/system'
 import { ACCESS_CASES, type AccessCase, TOPIC, toAllowAcl } from '#broker/testing/access-table'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { expectEqual } from '../checks.ts'

@@ -1,5 +1,5 @@
 /** Runs Kafka's tools for ACLs, users, quotas and tokens with the `client.properties` of a secured cluster. */
-import { startCluster } from '#broker'
+import { startCluster } from '#broker/launch'
 import { expectText } from '../checks.ts'
 import { runTool, type ToolName } from '../kafka-tools/tool.ts'
 import type { Program } from '../program.ts'

@@ -1,5 +1,5 @@
 /** A developer with the rights of one team opens a shared cluster, asks for more, and disconnects. */
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { openBackend } from '../../../electron/cli/connection/backend.ts'
 import { type CountingProxy, startCountingProxy } from '../../../electron/testing/counting-proxy.ts'

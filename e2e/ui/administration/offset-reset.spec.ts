@@ -1,6 +1,7 @@
 /** Tests offset resets, and verifies the committed offsets in the cluster. */
 import type { Locator, Page } from '@playwright/test'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { expect, type LoupeApp, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { nodeRow } from '../screens/local-cluster.ts'

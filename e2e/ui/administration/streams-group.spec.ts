@@ -1,5 +1,5 @@
 /** A Streams group and a share group with dead letters in the app. The test plays the member; `npm run interop` has Java's. */
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { shareGroupHeartbeat } from '#broker/protocol/generated/share-group-heartbeat'
 import { streamsGroupHeartbeat } from '#broker/protocol/generated/streams-group-heartbeat'
 import { streamsGroupTopologyDescriptionUpdate } from '#broker/protocol/generated/streams-group-topology-description-update'

@@ -1,5 +1,6 @@
 /** Helpers that create the topics and records for UI tests. */
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 
 /** Runs `use` with a client, and closes the client. */
 export async function withKafkaClient(

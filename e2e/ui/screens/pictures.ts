@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, type Page } from '@playwright/test'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { streamsGroupHeartbeat } from '#broker/protocol/generated/streams-group-heartbeat'
 import { STREAMS_JOIN } from '#broker/testing/streams-topology'
 import { openBackend } from '../../../electron/cli/connection/backend.ts'

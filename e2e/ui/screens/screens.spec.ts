@@ -6,7 +6,8 @@
  */
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { LOCAL_CONNECTION_ID } from '#contract/values'

@@ -1,12 +1,12 @@
 /** The ways through the REST proxy, Connect's converters and the library. */
 import { expect } from 'vitest'
-import { systemRuntime } from '#broker'
 import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
 import { BUILT_IN_PLUGINS } from '#broker/ecosystem/connect/catalog'
 import { Settings } from '#broker/ecosystem/connect/settings'
 import { createPluginContext } from '#broker/ecosystem/connect/tasks/run-job'
 import { type Format, typeOfFormat } from '#broker/ecosystem/rest-proxy/v2/formats'
 import { registrySerde, type Serde, serdes } from '#broker/streams-library'
+import { systemRuntime } from '#broker/system'
 import { CALL_CONTEXT } from '../../../electron/testing/sql-fixture.ts'
 import type { Sample } from './samples.ts'
 import { refuse, request, type Trip, type Way } from './trip.ts'

@@ -1,7 +1,7 @@
 /** Puts a sample into a topic, lets a way move it to another topic, and compares the records. */
 import { inspect } from 'node:util'
-import { type RunningCluster } from '#broker'
 import { describeError } from '#broker/base/logger'
+import type { RunningCluster } from '#broker/launch'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { AppError } from '#contract/errors'

@@ -1,5 +1,5 @@
 /** Applies the write protection of saved connections to the commands that run a service. The user confirms its start. */
-import { silentLogger } from '#broker/base/logger'
+import { silentLogger } from '#broker/base'
 import { findStrictestProfile } from '#logic/connections/strictest-profile'
 import { parseDataDirectoryOption } from '../../flags/options.ts'
 import { defaultDataDirectory } from '../../platform/data-directory.ts'

@@ -1,6 +1,6 @@
 /** The steps of every change: show the plan, get the user's consent, apply it, and report each result. */
 
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { advice, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/kafka/changes'

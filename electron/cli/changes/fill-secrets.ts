@@ -1,7 +1,7 @@
 /** Replaces the placeholders in planned changes with the passwords in the environment. */
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { type ConfigPlan, fillPlaceholders } from '#contract/kafka/config-files'
 

@@ -1,6 +1,6 @@
 /** Turns requests of commands and of assistants into changes. */
 
-import { findNearestName } from '#broker/data/text/nearest-name'
+import { findNearestName } from '#broker/data'
 import { selectCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'

@@ -1,6 +1,6 @@
 /** Selects the differences that `loupe promote` applies, and previews them. */
-import { countOf } from '#broker/base/count-of'
-import { formatNames } from '#broker/data/text/format-names'
+import { countOf } from '#broker/base'
+import { formatNames } from '#broker/data'
 import type { ClusterDifference } from '#contract/kafka/config-files'
 import { splitIntoBatches } from '#logic/changes/change-batches'
 import type { ClusterContext } from '../read-cluster.ts'

@@ -1,5 +1,5 @@
 /** `loupe activity` and `loupe undo` */
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { listEntriesInEffect, MAX_ACTIVITY_ENTRIES } from '#contract/app/activity'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'

@@ -1,8 +1,7 @@
 /** `loupe audit` */
 
-import { SECOND_MS } from '#broker/base/units'
-import { ALLOWABLE_OUTCOMES, AUDIT_OUTCOMES } from '#broker/model/applications/audit'
-import { describeOffsets } from '#broker/model/applications/describe-audit'
+import { SECOND_MS } from '#broker/base'
+import { ALLOWABLE_OUTCOMES, AUDIT_OUTCOMES, describeOffsets } from '#broker/model'
 import { MAX_LISTED_AUDIT_RECORDS } from '#contract/kafka/audit'
 import { UsageError } from '../../flags/options.ts'
 import { readCommand } from '../command.ts'

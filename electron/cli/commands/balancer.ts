@@ -2,8 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { z } from 'zod'
-import { countOf } from '#broker/base/count-of'
-import { MIB } from '#broker/base/units'
+import { countOf, MIB } from '#broker/base'
 import { AppError } from '#contract/errors'
 import {
   BalanceRequest,

@@ -1,7 +1,6 @@
 /** `loupe clients` */
 
-import type { Application, Finding } from '#broker/model/applications/application'
-import { describeLibrary } from '#broker/model/applications/describe-fault'
+import { type Application, describeLibrary, type Finding } from '#broker/model'
 import { advice, lacksNothing } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { AclFileKind } from '#contract/kafka/clients'

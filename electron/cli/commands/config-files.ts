@@ -1,7 +1,7 @@
 /** `loupe plan`, `loupe apply` and `loupe export-config` */
 
 import path from 'node:path'
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { MAX_ACTIVITY_ENTRIES } from '#contract/app/activity'
 import { advice } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -15,7 +15,7 @@ import {
 } from '#contract/kafka/config-files'
 import { OldOffsetsChoice } from '#contract/kafka/connect'
 import { summarizeProblems } from '#logic/changes/change-results'
-import { listConfigFiles } from '../../engines/config-files/disk-files.ts'
+import { listConfigFiles } from '../../engines/config-files/index.ts'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applySteps, type Step } from '../changes/apply-steps.ts'

@@ -1,7 +1,7 @@
 /** `loupe connect` */
 
 import { once } from 'node:events'
-import { parseProperties } from '#broker/data/text/java-properties'
+import { parseProperties } from '#broker/data'
 import { toConnectOptions } from '../../flags/connect-flags.ts'
 import { UsageError } from '../../flags/options.ts'
 import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'
@@ -56,7 +56,7 @@ export const connect = plainCommand({
       throw new UsageError('Pass --bootstrap, --command-config or a worker.properties file.')
     await approveService(call, [{ ...address, action: 'Run connectors, and store their state in topics' }])
     // Imported here, because they load the Kafka client.
-    const { startConnect } = await import('#broker')
+    const { startConnect } = await import('#broker/launch/start-services')
     const { toServiceAccess } = await import('../connection/service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
     const token = chooseServiceToken({ ...access, schemaRegistry }, flags['share-login'])

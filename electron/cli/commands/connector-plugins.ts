@@ -1,7 +1,7 @@
 /** `loupe connectors add-plugin` and `remove-plugin`. They work with and without a running cluster. */
 import path from 'node:path'
-import { describeError } from '#broker/base/logger'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { describeError } from '#broker/base'
+import { formatBytes } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { javaFolderOf } from '../../flags/connect-flags.ts'
 import { parseDataDirectoryOption } from '../../flags/options.ts'

@@ -1,6 +1,6 @@
 /** `loupe consume` */
 
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import type { SavedView } from '#contract/app/views'
 import { lacksNothing } from '#contract/caveat'
 import { type ScanInput, type TopicsScan, type WholeRecord } from '#contract/kafka/messages'

@@ -1,7 +1,7 @@
 /** `loupe copy`, `loupe import` and `loupe export-records` */
 
 import path from 'node:path'
-import { ENCODINGS } from '#broker/data/text/text-encoding'
+import { ENCODINGS } from '#broker/data'
 import type { ConnectionProfile } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
 import {

@@ -1,6 +1,6 @@
 /** `loupe dead-letters` */
 
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { advice, type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { PREVIEW_CHARACTERS, type ScanRange } from '#contract/kafka/messages'

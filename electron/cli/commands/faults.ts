@@ -1,7 +1,5 @@
 /** `loupe faults` */
-import { describeRule } from '#broker/model/applications/describe-fault'
-import { FaultError, type FaultRule } from '#broker/model/applications/fault'
-import { parseFaultAction, parseFaultRule } from '#broker/model/applications/parse-fault'
+import { describeRule, FaultError, type FaultRule, parseFaultAction, parseFaultRule } from '#broker/model'
 import { parseIntegerOption, UsageError } from '../../flags/options.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { type Command, type CommandGroup, changeCommand, clusterCommand, readCommand } from '../command.ts'

@@ -1,6 +1,6 @@
 /** `loupe groups` */
 
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { selectCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'

@@ -99,7 +99,7 @@ const serve = plainCommand({
       { ...address, action: 'Run streaming SQL, and store its statements in a topic', canRunReadOnly: true },
     ])
     // Imported here, because they load the Kafka client.
-    const { startKsql } = await import('#broker')
+    const { startKsql } = await import('#broker/launch/start-services')
     const { toServiceAccess } = await import('../connection/service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
     const token = chooseServiceToken({ ...access, schemaRegistry }, flags['share-login'])

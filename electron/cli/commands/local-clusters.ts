@@ -1,6 +1,6 @@
 /** `loupe local-clusters` and `loupe snapshots`. The clusters run in the app; that of a project can also run in `loupe cluster`. */
 import path from 'node:path'
-import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/model/kafka-releases'
+import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/model'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus, PortClash } from '#contract/kafka/local-cluster'
 import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'

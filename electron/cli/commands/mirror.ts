@@ -1,5 +1,5 @@
 /** `loupe mirror` */
-import { MIRROR_ALLOWANCE_LABELS, MIRROR_ALLOWANCES } from '#broker/model/allowances'
+import { MIRROR_ALLOWANCE_LABELS, MIRROR_ALLOWANCES } from '#broker/model'
 import { refusal } from '#contract/errors'
 import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'
 import { plainCommand } from '../command.ts'

@@ -2,8 +2,8 @@
 
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
-import { countOf } from '#broker/base/count-of'
-import { asSentence } from '#broker/data/text/sentence'
+import { countOf } from '#broker/base'
+import { asSentence } from '#broker/data'
 import { AppError, refusal } from '#contract/errors'
 import { type BatchInput, Compression, type PayloadInput, type ProduceInput } from '#contract/kafka/producing'
 import { FormatName } from '#contract/types/payload-formats'

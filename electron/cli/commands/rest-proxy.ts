@@ -38,7 +38,7 @@ export const restProxy = plainCommand({
       { ...address, action: 'Let the callers of a REST proxy make changes', canRunReadOnly: true },
     ])
     // Imported here, because they load the Kafka client.
-    const { startRestProxy } = await import('#broker')
+    const { startRestProxy } = await import('#broker/launch/start-services')
     const { toServiceAccess } = await import('../connection/service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
     // With SASL, each caller sends a login of its own.

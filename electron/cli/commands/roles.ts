@@ -1,6 +1,6 @@
 /** `loupe roles` */
 
-import { findNearestName } from '#broker/data/text/nearest-name'
+import { findNearestName } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { Acl, toPrincipal } from '#contract/kafka/acls'
 import { ClusterChange } from '#contract/kafka/changes'

@@ -1,6 +1,6 @@
 /** `loupe sql` and `npm run sql` */
 
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 import { FormatName } from '#contract/types/payload-formats'
 import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#logic/sql/sql-text'

@@ -1,13 +1,13 @@
 /** `loupe clients survive` */
 
-import { SECOND_MS } from '#broker/base/units'
-import { describeAuditRule } from '#broker/model/applications/describe-audit'
+import { SECOND_MS } from '#broker/base'
 import {
   DEFAULT_SURVIVAL_FAULTS,
+  describeAuditRule,
   describeSurvivalEffects,
   SURVIVAL_FAULTS,
   type SurvivalRun,
-} from '#broker/model/applications/fault'
+} from '#broker/model'
 import { UsageError } from '../../flags/options.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand } from '../command.ts'

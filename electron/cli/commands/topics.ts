@@ -1,6 +1,6 @@
 /** `loupe topics` */
 
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { TopicName } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'

@@ -1,6 +1,6 @@
 /** `loupe trace` */
 
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { hasFailed } from '#contract/caveat'
 import type { TraceEvent } from '#contract/kafka/flow'
 import { readCommand } from '../command.ts'

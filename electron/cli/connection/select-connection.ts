@@ -3,7 +3,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { z } from 'zod'
-import { findNearestName } from '#broker/data/text/nearest-name'
+import { findNearestName } from '#broker/data'
 import {
   type AttachInput,
   BootstrapServers,

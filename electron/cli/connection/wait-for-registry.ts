@@ -1,7 +1,5 @@
 /** Lets a command outlast a schema registry that is slow, busy or away, and says so on stderr. */
-import { waitOutOutage } from '#broker/system/http/wait-out-outage'
-import { systemClock } from '#broker/system/runtime/system-clock'
-import { systemRandom } from '#broker/system/runtime/system-random'
+import { systemClock, systemRandom, waitOutOutage } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { Terminal } from '../terminal/terminal.ts'
 

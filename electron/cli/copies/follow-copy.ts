@@ -1,6 +1,6 @@
 /** Shows the progress of a copy until it ends. Ctrl-C pauses it, so that the command can say exactly how far it got. */
 
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { AppError } from '#contract/errors'
 import type { Copy, SkippedRecord } from '#contract/kafka/copy'
 import type { ClusterCall } from '../call.ts'

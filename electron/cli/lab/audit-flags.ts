@@ -1,5 +1,5 @@
 /** The flags that say which outputs belong to an input. */
-import type { AuditRule } from '#broker/model/applications/audit'
+import type { AuditRule } from '#broker/model'
 import { type FlagValues, integerFlag, listFlag, textFlag } from '../flags.ts'
 
 export const AUDIT_RULE_FLAGS = {

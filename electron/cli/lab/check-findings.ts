@@ -1,7 +1,7 @@
 /** Decides whether `loupe clients --check` and `loupe run --check` fail. */
 import fs from 'node:fs/promises'
-import { describeError } from '#broker/base/logger'
-import { FINDING_KINDS } from '#broker/model/applications/application'
+import { describeError } from '#broker/base'
+import { FINDING_KINDS } from '#broker/model'
 import { decodeTextFile } from '#logic/files/text-file'
 import { type AcceptedFinding, parseAcceptedFindings } from '#logic/health/accepted-findings'
 import { type ClusterUse, describeMissingUse } from '../../control/cluster-use.ts'

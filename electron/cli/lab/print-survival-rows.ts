@@ -1,7 +1,6 @@
 /** Prints each row of a survival run as soon as it has its verdict, so that a stopped job keeps the finished rows. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { describeLibrary } from '#broker/model/applications/describe-fault'
-import type { SurvivalRow, SurvivalRun } from '#broker/model/applications/fault'
+import { describeLibrary, type SurvivalRow, type SurvivalRun } from '#broker/model'
 import { createLineFormatter, formatCsvLine, type OutputCall, toHeading } from '../terminal/output.ts'
 
 const POLL_INTERVAL_MS = 250

@@ -1,14 +1,17 @@
 /** Reaches the lab of a cluster: through the app, or through the control port of `loupe cluster`. */
 
 import { z } from 'zod'
-import { systemRuntime } from '#broker'
-import { isObject } from '#broker/base/objects'
-import { HOUR_MS } from '#broker/base/units'
-import type { ApplicationDetail, ClientList, RequestList } from '#broker/model/applications/application'
-import type { Clients, Faults } from '#broker/model/applications/application-lab'
-import type { FaultRule, SurvivalRun } from '#broker/model/applications/fault'
-import { ServiceClient, type ServiceRequest } from '#broker/system/http/service-client'
-import type { ServiceError } from '#broker/system/http/service-error'
+import { HOUR_MS, isObject } from '#broker/base'
+import type {
+  ApplicationDetail,
+  ClientList,
+  Clients,
+  FaultRule,
+  Faults,
+  RequestList,
+  SurvivalRun,
+} from '#broker/model'
+import { ServiceClient, type ServiceError, type ServiceRequest, systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { type Observed, toObserved } from '#contract/kafka/clients'
 import { type ConnectionId, LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'

@@ -1,5 +1,5 @@
 /** Runs an audit to its end, for the command, assistants and the test kits. */
-import type { AuditOptions, AuditReport } from '#broker/model/applications/audit'
+import type { AuditOptions, AuditReport } from '#broker/model'
 import type { SqlProgress } from '#contract/kafka/sql'
 import { createAuditor } from '#logic/audit/create-auditor'
 import type { ClusterContext } from '../read-cluster.ts'

@@ -3,8 +3,8 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { waitUntil } from '#broker/base/wait-until'
-import { systemClock } from '#broker/system/runtime/system-clock'
+import { waitUntil } from '#broker/base'
+import { systemClock } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { ReachedLab } from './reach-lab.ts'
 

@@ -1,9 +1,13 @@
 /** The tools that see and break the applications of a local or throw-away cluster. */
 
 import { z } from 'zod'
-import { hideRecordContent } from '#broker/model/applications/describe-audit'
-import { describeSurvivalEffects, SURVIVAL_FAULTS } from '#broker/model/applications/fault'
-import { parseFaultAction, parseFaultRule } from '#broker/model/applications/parse-fault'
+import {
+  describeSurvivalEffects,
+  hideRecordContent,
+  parseFaultAction,
+  parseFaultRule,
+  SURVIVAL_FAULTS,
+} from '#broker/model'
 import { AppError } from '#contract/errors'
 import { withFaultErrors } from '#logic/audit/with-fault-errors'
 import { type ReachedLab, reachLab, reachOwnLab } from '../lab/reach-lab.ts'

@@ -1,7 +1,7 @@
 /** Watches a group for some seconds, and puts its verdict and the facts about its lag into sentences. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { partitionKey } from '#broker/base/partition-key'
+import { partitionKey } from '#broker/base'
 import { formatFigure } from '#contract/figure'
 import type { GroupDetail } from '#contract/kafka/groups'
 import type { GroupStats } from '#contract/kafka/history'

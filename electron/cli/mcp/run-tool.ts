@@ -1,5 +1,4 @@
-import { describeError } from '#broker/base/logger'
-import { fieldsOf } from '#broker/base/objects'
+import { describeError, fieldsOf } from '#broker/base'
 import { Caveats, lacksNothing, mergeCaveats } from '#contract/caveat'
 import { listChoices } from '#contract/errors'
 import { watchCaveats } from '../watch-caveats.ts'

@@ -1,5 +1,5 @@
 /** The throw-away clusters of an assistant. They run in the process of the MCP server, and end with it. */
-import type { RunningCluster } from '#broker'
+import type { RunningCluster } from '#broker/launch'
 import { AppError } from '#contract/errors'
 import { attachAuditor } from '../../wiring/attach-auditor.ts'
 
@@ -24,7 +24,7 @@ export class ScratchClusters {
         'invalid-input',
         `At most ${MAX_CLUSTERS} throw-away clusters can run. Stop one first.`,
       )
-    const { startCluster } = await import('#broker')
+    const { startCluster } = await import('#broker/launch/start-cluster')
     const cluster = await startCluster({ ...options, schemaRegistry: true, profile: 'fast' })
     attachAuditor(cluster.supervisor, { schemaRegistry: cluster.schemaRegistry })
     this.#startedCount += 1

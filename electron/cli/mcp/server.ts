@@ -6,7 +6,7 @@
 import { McpServer } from '@modelcontextprotocol/server'
 import { serveStdio } from '@modelcontextprotocol/server/stdio'
 import pLimit from 'p-limit'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { readVersion } from '../../platform/version.ts'
 import { openBackend } from '../connection/backend.ts'
 import type { Terminal } from '../terminal/terminal.ts'

@@ -1,6 +1,7 @@
 /** The topics of `loupe consume`: those that it names, and those of `--topic-pattern`. */
-import { systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
+
+import { delay } from '#broker/base'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { MAX_SCAN_TOPICS } from '#contract/kafka/messages'
 import type { TopicSummary } from '#contract/kafka/topics'

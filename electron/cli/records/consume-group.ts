@@ -1,7 +1,6 @@
 /** `loupe consume --group`: joins a group, prints its share of the records, and commits those that were written out. */
 import { once } from 'node:events'
-import { countOf } from '#broker/base/count-of'
-import { MINUTE_MS } from '#broker/base/units'
+import { countOf, MINUTE_MS } from '#broker/base'
 import { advice, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'

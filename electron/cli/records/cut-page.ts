@@ -1,6 +1,6 @@
 /** Makes a page of the rows of a scan. A search that reads likely places first can send more than its limit, and from beyond a gap. */
 
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { type Caveat, incomplete } from '#contract/caveat'
 import type { ReadEvent, ScanInput, ScanRange, WholeRecord } from '#contract/kafka/messages'
 import { spanAll } from '#logic/records/offset-set'

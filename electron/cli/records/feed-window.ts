@@ -1,4 +1,4 @@
-import { KIB, MIB } from '#broker/base/units'
+import { KIB, MIB } from '#broker/base'
 
 const MIN_BYTES = 64 * KIB
 const MAX_BYTES = 2 * MIB

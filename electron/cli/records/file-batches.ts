@@ -1,7 +1,7 @@
 /** Reads the files of `loupe produce`, each as the value of one record. */
 import { isUtf8 } from 'node:buffer'
 import fs from 'node:fs'
-import { findJsonError } from '#broker/data/json/json-node'
+import { findJsonError } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { MAX_BATCH_RECORDS } from '#contract/kafka/producing'
 import { lineNumberAt } from '#logic/files/text-file'

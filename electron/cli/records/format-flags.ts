@@ -1,7 +1,7 @@
 /** The flags that choose how keys and values are decoded and encoded. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { AppError } from '#contract/errors'
 import type { AvroSchema } from '#contract/types/avro-schema'
 import { MAX_DECODER_CHARACTERS } from '#contract/types/direct-schema'

@@ -1,6 +1,6 @@
 /** Decides from its first line what the input of `loupe produce` is. */
 import { StringDecoder } from 'node:string_decoder'
-import { JsonSplitter } from '#broker/data/json/json-splitter'
+import { JsonSplitter } from '#broker/data'
 import { AppError, refusal } from '#contract/errors'
 import { MAX_VALUE_BYTES } from '#contract/values'
 

@@ -2,7 +2,7 @@
 
 import type { WholeRecord } from '#contract/kafka/messages'
 import { recordAsJson, type TextPayload, withJsonTopic } from '#logic/records/record-text'
-import { findOriginal, listSchemaIds } from '../../engines/copy/files/original.ts'
+import { findOriginal, listSchemaIds } from '../../engines/copy/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 

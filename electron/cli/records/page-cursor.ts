@@ -1,7 +1,7 @@
 /** The text with which an assistant continues a search: the offsets that no page has covered, and the topic that they belong to. */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { z } from 'zod'
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import { AppError } from '#contract/errors'
 import type { ScanInput, ScanRange } from '#contract/kafka/messages'
 import { Offset, PartitionIndex } from '#contract/values'

@@ -1,7 +1,6 @@
 /** Prints records with the columns and in the order of a saved view. */
-import { countOf } from '#broker/base/count-of'
-import { MIB } from '#broker/base/units'
-import { formatCsvText } from '#broker/data/text/csv-text'
+import { countOf, MIB } from '#broker/base'
+import { formatCsvText } from '#broker/data'
 import type { SavedView } from '#contract/app/views'
 import { AppError } from '#contract/errors'
 import { MAX_SCAN_RECORDS, type WholeRecord } from '#contract/kafka/messages'

@@ -1,5 +1,5 @@
 /** Prints the partitions that a group has assigned to the command, and knows the offsets that may be committed. */
-import { partitionKey } from '#broker/base/partition-key'
+import { partitionKey } from '#broker/base'
 import type { Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { MemberOffset } from '#contract/kafka/groups'

@@ -1,6 +1,6 @@
 /** Reads records with the ranges, filters and decoders of the message browser, for commands and for assistants. */
 
-import { findNearestName } from '#broker/data/text/nearest-name'
+import { findNearestName } from '#broker/data'
 import type { AppClient } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'

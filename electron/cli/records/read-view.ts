@@ -1,7 +1,7 @@
 /** Finds a saved view for `loupe consume --view`, and adds it to a scan. */
 
 import fs from 'node:fs'
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import { isSameViewName, type SavedView } from '#contract/app/views'
 import { AppError } from '#contract/errors'
 import type { ScanInput } from '#contract/kafka/messages'

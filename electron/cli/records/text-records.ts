@@ -2,8 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
-import { formatNames } from '#broker/data/text/format-names'
-import { asSentence } from '#broker/data/text/sentence'
+import { asSentence, formatNames } from '#broker/data'
 import { approximate } from '#contract/caveat'
 import { AppError, refusal } from '#contract/errors'
 import type { ReadEvent, ScanInput, WholeRecord } from '#contract/kafka/messages'

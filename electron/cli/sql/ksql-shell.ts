@@ -1,7 +1,7 @@
 /** The interactive shell of `loupe ksql`. Ctrl-C ends a query or discards a statement; Ctrl-D ends the shell. */
 import path from 'node:path'
 import readline from 'node:readline/promises'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { splitStatements, suggestStreaming, tokenize } from '#broker/ecosystem/ksql/index'
 import { parseDataDirectoryOption } from '../../flags/options.ts'
 import { defaultDataDirectory } from '../../platform/data-directory.ts'

@@ -1,6 +1,6 @@
 /** Runs a script of streaming SQL, and prints its results as they come. */
-import { countOf } from '#broker/base/count-of'
-import { positionAt } from '#broker/data/json/json-node'
+import { countOf } from '#broker/base'
+import { positionAt } from '#broker/data'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent, KsqlProblem } from '#contract/kafka/ksql'
 import type { SqlColumn, SqlRow } from '#contract/kafka/sql'

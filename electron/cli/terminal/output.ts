@@ -1,9 +1,7 @@
 /** Prints results as a table, as JSON or as CSV. A list has the same columns in a terminal, in a pipe and in CSV. */
 
-import { countOf } from '#broker/base/count-of'
-import { isObject } from '#broker/base/objects'
-import { formatCsvText } from '#broker/data/text/csv-text'
-import { SENTENCE_FIELD, showQuotes } from '#broker/data/text/quoted-text'
+import { countOf, isObject } from '#broker/base'
+import { formatCsvText, SENTENCE_FIELD, showQuotes } from '#broker/data'
 import { approximate, type Caveat, listMessages, mergeCaveats } from '#contract/caveat'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
 import type { BackendCall, Call } from '../call.ts'

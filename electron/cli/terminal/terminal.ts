@@ -2,7 +2,7 @@
 
 import readline from 'node:readline/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { showQuotes } from '#broker/data/text/quoted-text'
+import { showQuotes } from '#broker/data'
 import { type Caveat, hasFailed, mergeCaveats } from '#contract/caveat'
 import { onStopRequest } from '../../platform/lifetime.ts'
 import { describeCaveat } from '../watch-caveats.ts'

@@ -5,9 +5,8 @@
  */
 import fs from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { systemRuntime } from '#broker'
-import { KIB } from '#broker/base/units'
-import { waitUntil } from '#broker/base/wait-until'
+import { KIB, waitUntil } from '#broker/base'
+import { systemRuntime } from '#broker/system'
 import { openPipeGauge, type PipeGauge } from './open-pipe-gauge.ts'
 import type { Terminal } from './terminal.ts'
 

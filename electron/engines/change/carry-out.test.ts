@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import { KafkaError } from '#broker/protocol'
 import { ServiceError } from '#broker/system/http/service-error'
 import { AppError } from '#contract/errors'
 import { carryOut, type Reading } from './carry-out.ts'

@@ -4,12 +4,10 @@
  * nothing more, and only reads what became of the requests that were sent.
  */
 
-import { assert, assertNever } from '#broker/base/assert'
-import { type Clock, delay } from '#broker/base/clock'
-import { raceAbort } from '#broker/base/race-abort'
-import { isKafkaError } from '#broker/client/failures'
+import { assert, assertNever, type Clock, delay, raceAbort } from '#broker/base'
+import { isKafkaError } from '#broker/client'
 import { inParallel } from '../../runtime/in-parallel.ts'
-import type { ClusterView } from '../cluster/view/cluster-view.ts'
+import type { ClusterView } from '../cluster/index.ts'
 import { withGracePeriod } from './grace-period.ts'
 import { APPLIED, findDoubt, notSent, type Outcome, toOutcome, type UnknownOutcome } from './outcome.ts'
 

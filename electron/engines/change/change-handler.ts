@@ -1,6 +1,6 @@
 /** A change handler describes and applies one type of change. The `changes` service lists the handlers. */
 
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import { type Caveat } from '#contract/caveat'
 import { type ImplementsArea } from '#contract/define'
 import type { Reassignment } from '#contract/kafka/balancer'
@@ -8,11 +8,14 @@ import type { ChangePreview, ClusterChange } from '#contract/kafka/changes'
 import type { OffsetsResult } from '#contract/kafka/offsets'
 import { type schemas } from '#contract/kafka/schemas'
 import type { ConnectionId } from '#contract/values'
-import type { ConnectAccess } from '../cluster/connect/connect-access.ts'
-import type { OwnerFacts } from '../cluster/owners/owners.ts'
-import type { createKsqlRequests } from '../cluster/streaming/ksql-requests.ts'
-import type { ClusterAddress, NewActivityEntry } from '../cluster/view/cluster-access.ts'
-import type { ClusterView } from '../cluster/view/cluster-view.ts'
+import type {
+  ClusterAddress,
+  ClusterView,
+  ConnectAccess,
+  createKsqlRequests,
+  NewActivityEntry,
+  OwnerFacts,
+} from '../cluster/index.ts'
 import type { Reading } from './carry-out.ts'
 import type { Outcome } from './outcome.ts'
 

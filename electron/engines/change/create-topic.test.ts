@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
-import { type KafkaClient, KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import type { KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { validateTopics } from './create-topic.ts'
 
 it.each([

@@ -1,9 +1,10 @@
 /** Creates topics, for the `createTopic` change and for the topic of the roles. */
-import { type KafkaClient, KafkaError } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { waitUntil } from '#broker/base/wait-until'
+
+import { type Clock, waitUntil } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { inParallel } from '../../runtime/in-parallel.ts'
-import { waitForLeaders } from '../cluster/view/wait-for-leaders.ts'
+import { waitForLeaders } from '../cluster/index.ts'
 
 /** A count of null selects the default of the brokers. */
 interface NewTopic {

@@ -1,4 +1,4 @@
-import type { ClusterAddress } from '../cluster/view/cluster-access.ts'
+import type { ClusterAddress } from '../cluster/index.ts'
 
 /**
  * Returns the `curl` options for the authentication and TLS of the registry. They contain no secrets: `curl` prompts for the password, and

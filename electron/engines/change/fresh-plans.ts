@@ -2,7 +2,7 @@
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAccess } from '../cluster/view/cluster-access.ts'
+import type { ClusterAccess } from '../cluster/index.ts'
 
 interface PlanInput {
   readonly connectionId: ConnectionId

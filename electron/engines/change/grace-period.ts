@@ -1,5 +1,5 @@
 /** After a cancellation, Loupe still waits a moment for what tells the outcome of a request that it has sent. */
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 
 /** The user waits for the answer to Cancel, so an outcome that takes longer is reported as unknown. */
 const GRACE_PERIOD_MS = 2_000

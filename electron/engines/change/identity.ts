@@ -1,5 +1,5 @@
 /** Tells an object of a cluster from a later one with the same name. */
-import type { KafkaClient, TopicMetadata } from '#broker'
+import type { KafkaClient, TopicMetadata } from '#broker/client'
 import type { Identity } from '#contract/values'
 
 export const CLUSTER_KEY = 'cluster'

@@ -1,14 +1,11 @@
 /** Makes a change that is no `ClusterChange`, and writes its outcome to the activity log. */
 
 import { randomUUID } from 'node:crypto'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { asSentence } from '#broker/data/text/sentence'
+import { assert, type Clock, describeError } from '#broker/base'
+import { asSentence } from '#broker/data'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import { type ClusterAccess, type NewActivityEntry } from '../cluster/view/cluster-access.ts'
-import type { SentRequest } from '../cluster/view/sent-request.ts'
+import type { ClusterAccess, NewActivityEntry, SentRequest } from '../cluster/index.ts'
 import { carryOut } from './carry-out.ts'
 import { describeOutcome, mayHaveEffect, type Outcome, toOutcome } from './outcome.ts'
 import { type DirectRequest, readBack } from './read-back.ts'

@@ -1,11 +1,12 @@
 /** The three outcomes of a change, and the one rule for which errors prove that a change was not applied. */
-import { KafkaError } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { INCONCLUSIVE_ERRORS, WithdrawnError } from '#broker/client/failures'
-import { asSentence } from '#broker/data/text/sentence'
-import { ServiceError } from '#broker/system/http/service-error'
+
+import { describeError } from '#broker/base'
+import { INCONCLUSIVE_ERRORS, WithdrawnError } from '#broker/client'
+import { asSentence } from '#broker/data'
+import { KafkaError } from '#broker/protocol'
+import { ServiceError } from '#broker/system'
 import { AppError } from '#contract/errors'
-import { toAppError } from '../cluster/view/cluster-access.ts'
+import { toAppError } from '../cluster/index.ts'
 
 /**
  * Why an outcome is unknown:

@@ -1,12 +1,14 @@
 /** Reads what became of the requests that are no `ClusterChange`. Those have their readers in their handlers. */
-import type { KafkaClient } from '#broker'
-import { assertNever } from '#broker/base/assert'
-import { int64FromJson } from '#broker/base/int64'
-import { throwFirstError } from '#broker/client/failures'
-import { EARLIEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import { formatOffsets } from '../cluster/offsets/change-offsets.ts'
-import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../cluster/offsets/group-offsets.ts'
-import type { SentRequest } from '../cluster/view/sent-request.ts'
+
+import { assertNever, int64FromJson } from '#broker/base'
+import { type KafkaClient, throwFirstError } from '#broker/client'
+import { EARLIEST_TIMESTAMP } from '#broker/protocol'
+import {
+  COORDINATOR_TIMEOUT_MS,
+  formatOffsets,
+  readGroupsWithOffsets,
+  type SentRequest,
+} from '../cluster/index.ts'
 import { combineReadings, compareValue, type Reading } from './carry-out.ts'
 import { readSameTopic } from './identity.ts'
 

@@ -1,9 +1,8 @@
 /** Produces one record, or one batch, so that its outcome is known after a cancellation, too. */
 
 import { setMaxListeners } from 'node:events'
-import type { Producer, ProducerRecord } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import type { SendOptions } from '#broker/client/producer/producer-types'
+import type { Clock } from '#broker/base'
+import type { Producer, ProducerRecord, SendOptions } from '#broker/client'
 import { withGracePeriod } from './grace-period.ts'
 
 interface WriteOptions {

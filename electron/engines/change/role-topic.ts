@@ -1,11 +1,10 @@
 /** Keeps the roles in a compacted topic of their cluster, so that colleagues and CI see the same roles. */
 
 import { z } from 'zod'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { AppError } from '#contract/errors'
 import { ROLE_TOPIC, Role } from '#contract/kafka/roles'
-import { isRefusal } from '../cluster/rights/refusals.ts'
-import { toOperations } from '../cluster/rights/rights.ts'
+import { isRefusal, toOperations } from '../cluster/index.ts'
 import type { ChangeContext } from './change-handler.ts'
 import { createTopics } from './create-topic.ts'
 

@@ -1,7 +1,6 @@
 /** What the settler needs of the activity log. */
 import type { ConnectionId } from '#contract/values'
-import type { NewActivityEntry } from '../cluster/view/cluster-access.ts'
-import type { SentRequest, StoredDoubt } from '../cluster/view/sent-request.ts'
+import type { NewActivityEntry, SentRequest, StoredDoubt } from '../cluster/index.ts'
 
 /** An entry of the activity log that a reading of the cluster can decide. */
 export interface UnsettledEntry extends NewActivityEntry {

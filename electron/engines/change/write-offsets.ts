@@ -1,22 +1,21 @@
 /** Writes the offsets of a group and reads them back. */
 
-import { type KafkaClient, KafkaError } from '#broker'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
-import { clampInt64, int64ToJson } from '#broker/base/int64'
-import { describeError } from '#broker/base/logger'
-import { partitionKey } from '#broker/base/partition-key'
-import type { OffsetChange, PartitionResult, SavedOffset } from '../cluster/offsets/change-offsets.ts'
-import { COORDINATOR_TIMEOUT_MS } from '../cluster/offsets/group-offsets.ts'
+import { assert, type Clock, clampInt64, describeError, int64ToJson, partitionKey } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import {
+  type ClusterView,
+  COORDINATOR_TIMEOUT_MS,
+  formatItemError,
   type GroupPosition,
   type GroupState,
+  isRefusal,
+  type OffsetChange,
+  type PartitionResult,
   readPositions,
+  type SavedOffset,
   type TopicPartition,
-} from '../cluster/offsets/group-positions.ts'
-import { isRefusal } from '../cluster/rights/refusals.ts'
-import { formatItemError } from '../cluster/view/cluster-access.ts'
-import type { ClusterView } from '../cluster/view/cluster-view.ts'
+} from '../cluster/index.ts'
 import { carryOut, combineReadings, compareValue, type Reading, sentOnce } from './carry-out.ts'
 import { withGracePeriod } from './grace-period.ts'
 import { combineErrors, findDoubt, type Outcome } from './outcome.ts'

@@ -1,5 +1,5 @@
 /** The configuration of a cluster, as files describe it or as the cluster reports it. */
-import type { OpenFields } from '#broker/client/registry/open-fields'
+import type { OpenFields } from '#broker/client'
 import type { Acl } from '#contract/kafka/acls'
 import type { ObjectKind, ObjectScope } from '#contract/kafka/config-files'
 import type { ConnectorConfig } from '#contract/kafka/connect'
@@ -7,8 +7,7 @@ import type { EntityQuotas } from '#contract/kafka/quotas'
 import type { RoleDefinition } from '#contract/kafka/roles'
 import type { CompatibilityLevel, SchemaType } from '#contract/kafka/schemas'
 import type { ScramMechanism } from '#contract/kafka/users'
-import { findOwnerByName } from '../cluster/owners/owners.ts'
-import type { SqlObject } from '../cluster/streaming/sql-objects.ts'
+import { findOwnerByName, type SqlObject } from '../cluster/index.ts'
 
 /** Null leaves a value as it is, or to the default of the brokers. */
 export interface TopicState {

@@ -1,6 +1,9 @@
 /** Compares the passwords in Secrets with those of existing users. Kafka returns no credential, so only a login can tell. */
-import { createClientRuntime, KafkaClient, KafkaError } from '#broker'
-import { formatNames } from '#broker/data/text/format-names'
+
+import { KafkaClient } from '#broker/client'
+import { formatNames } from '#broker/data'
+import { createClientRuntime } from '#broker/launch'
+import { KafkaError } from '#broker/protocol'
 import { refusal } from '#contract/errors'
 import { type PasswordChoice, SECRET_PLACEHOLDER } from '#contract/kafka/config-files'
 import { inParallel } from '../../runtime/in-parallel.ts'

@@ -1,5 +1,5 @@
 /** Gives the connectors of files their safe settings, with the same function as the form and the command. */
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import { type Choice, listChoices, refusal } from '#contract/errors'
 import { SECRET_PLACEHOLDER } from '#contract/kafka/config-files'
 import type { OldOffsetsChoice } from '#contract/kafka/connect'

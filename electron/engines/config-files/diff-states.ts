@@ -1,14 +1,13 @@
 /** Finds the changes that turn one state into another. It does no I/O, and the wanted state can come from files or a cluster. */
 
-import { haveSameFields, withoutFields } from '#broker/client/registry/open-fields'
-import { withoutInheriting } from '#broker/client/registry/whole-schema'
+import { haveSameFields, withoutFields, withoutInheriting } from '#broker/client'
 import { aclKey } from '#contract/kafka/acls'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/kafka/config-files'
 import { QuotaName } from '#contract/kafka/quotas'
 import { expandRole, formatRole } from '#contract/kafka/roles'
 import { describeRecipient, maskSecrets } from '#logic/connect/connector-secrets'
-import { normalize } from '../cluster/view/config-values.ts'
+import { normalize } from '../cluster/index.ts'
 import {
   type ClusterState,
   type ConnectorState,

@@ -1,8 +1,8 @@
 /** What the editor needs without a cluster: completions, which are derived from the formats, and the mistakes of a file. */
 
 import { z } from 'zod'
-import { findNearestName } from '#broker/data/text/nearest-name'
-import { topicConfigs } from '#broker/server/config/topic-configs'
+import { findNearestName } from '#broker/data'
+import { topicConfigs } from '#broker/server'
 import { approximate } from '#contract/caveat'
 import type { Completions, ConfigPlan } from '#contract/kafka/config-files'
 import { KafkaMirrorMaker2 } from './mirror-resource.ts'

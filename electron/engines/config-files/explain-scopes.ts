@@ -1,5 +1,5 @@
 /** Says where a scope selects less than it seems to. Without this, a mistyped scope looks like equal clusters. */
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import type { ObjectScope } from '#contract/kafka/config-files'
 import { matchesParts } from './cluster-state.ts'
 import type { LiveState } from './read-live-state.ts'

@@ -3,8 +3,7 @@
 import { splitConnectUrls } from '#contract/app/connections'
 import { incomplete } from '#contract/caveat'
 import type { ClusterChange } from '#contract/kafka/changes'
-import { findTopicOwner, formatOwner, type OwnerFacts } from '../cluster/owners/owners.ts'
-import { readOwnerFacts } from '../cluster/owners/read-owner-facts.ts'
+import { findTopicOwner, formatOwner, type OwnerFacts, readOwnerFacts } from '../cluster/index.ts'
 import { hasSqlCommandTopic, type LiveCluster } from './read-live-state.ts'
 
 /** A connector or query that the same changes delete owns nothing. With a gap, nothing may be pruned. */

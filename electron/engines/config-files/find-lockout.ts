@@ -2,7 +2,7 @@
 import type { Acl } from '#contract/kafka/acls'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { expandRole } from '#contract/kafka/roles'
-import type { OwnPrincipal } from '../cluster/rights/own-principal.ts'
+import type { OwnPrincipal } from '../cluster/index.ts'
 import type { ClusterState } from './cluster-state.ts'
 
 export interface Lockout {

@@ -1,7 +1,7 @@
 /** Finds what may define objects in a folder, but is not read. Pruning would delete those objects. */
 import fs from 'node:fs/promises'
 import path from 'node:path'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { expandPath, readDiskFiles, walkFiles } from './disk-files.ts'
 
 const CANDIDATE_NAME = /\.(json|ya?ml(\.(j2|tpl|tmpl|gotmpl|template|txt))?)$/i

@@ -1,5 +1,5 @@
 /** Makes a topic of a large cluster possible on a local one. */
-import { topicConfigs } from '#broker/server/config/topic-configs'
+import { topicConfigs } from '#broker/server'
 import type { TopicState } from './cluster-state.ts'
 
 /** Each note is a sentence without the name of the topic, so that equal notes can be merged. */

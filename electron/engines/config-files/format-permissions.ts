@@ -1,5 +1,4 @@
-import type { ApplicationDetail, Permission } from '#broker/model/applications/application'
-import { STREAMS_TOPIC } from '#broker/model/applications/client-name'
+import { type ApplicationDetail, type Permission, STREAMS_TOPIC } from '#broker/model'
 import { AppError } from '#contract/errors'
 import { ACL_WILDCARD, Acl } from '#contract/kafka/acls'
 import type { AclFileKind } from '#contract/kafka/clients'

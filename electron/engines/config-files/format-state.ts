@@ -1,6 +1,6 @@
 /** Writes a state as YAML. The order is fixed, so that two exports can be compared. It contains no password. */
 import { stringify } from 'yaml'
-import { toComparable } from '#broker/client/registry/open-fields'
+import { toComparable } from '#broker/client'
 import { type Acl, toKafkaCliName } from '#contract/kafka/acls'
 import { RoleResourceType } from '#contract/kafka/roles'
 import { CONNECTOR_MASK, replaceSecrets, STORED_SECRET } from '#logic/connect/connector-secrets'

@@ -1,7 +1,7 @@
 /** Compares files with a cluster, and lets the cluster check each change. */
 
-import { findNearestName } from '#broker/data/text/nearest-name'
-import { topicConfigs } from '#broker/server/config/topic-configs'
+import { findNearestName } from '#broker/data'
+import { topicConfigs } from '#broker/server'
 import { approximate } from '#contract/caveat'
 import { ClusterChange } from '#contract/kafka/changes'
 import {
@@ -12,8 +12,7 @@ import {
 } from '#contract/kafka/config-files'
 import type { OldOffsetsChoice } from '#contract/kafka/connect'
 import { splitIntoBatches } from '#logic/changes/change-batches'
-import { findOwnPrincipal, type OwnPrincipal } from '../cluster/rights/own-principal.ts'
-import { THROTTLE_CONFIG } from '../cluster/view/config-entries.ts'
+import { findOwnPrincipal, type OwnPrincipal, THROTTLE_CONFIG } from '../cluster/index.ts'
 import { type ClusterState, type ObjectFilter, toScopeFilter, toVersionName } from './cluster-state.ts'
 import { findRotatedUsers } from './compare-passwords.ts'
 import { completeConnectors } from './complete-connectors.ts'

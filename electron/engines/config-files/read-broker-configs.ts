@@ -1,8 +1,6 @@
 /** Reads the configs of every running broker. */
 
-import type { BrokerValues } from '../cluster/rights/own-principal.ts'
-import { formatItemError } from '../cluster/view/cluster-access.ts'
-import { toConfigEntries } from '../cluster/view/config-entries.ts'
+import { type BrokerValues, formatItemError, toConfigEntries } from '../cluster/index.ts'
 import type { LiveCluster } from './read-live-state.ts'
 
 export interface BrokerConfigs {

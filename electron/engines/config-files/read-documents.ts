@@ -1,6 +1,6 @@
 /** Splits YAML and JSON files into resources, and finds the line of each field. */
 import { type Document, isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments, visit } from 'yaml'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf } from '#broker/base'
 import { unwrapText } from '#logic/files/text-file'
 
 /** Limits how far the aliases of one document can expand it. */

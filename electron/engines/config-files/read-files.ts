@@ -8,8 +8,7 @@ import { findRoleProblem } from '#contract/kafka/roles'
 import { TopicName } from '#contract/values'
 import { replaceSecrets } from '#logic/connect/connector-secrets'
 import { lineNumberAt } from '#logic/files/text-file'
-import type { OwnerFacts } from '../cluster/owners/owners.ts'
-import { parseSqlObject } from '../cluster/streaming/sql-objects.ts'
+import { type OwnerFacts, parseSqlObject } from '../cluster/index.ts'
 import {
   type ConnectorState,
   createEmptyState,

@@ -1,18 +1,20 @@
 /** Reads the latest version and the settings of each subject, and names what files and promotions do not carry. */
 
-import { describeError } from '#broker/base/logger'
-import { fieldsOf } from '#broker/base/objects'
-import { listSubjects } from '#broker/client/registry/list-subjects'
-import { type OpenFields, withoutFields } from '#broker/client/registry/open-fields'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
-import { listUnknownFields } from '#broker/client/registry/whole-schema'
-import { formatNames } from '#broker/data/text/format-names'
-import { nullIfNotFound } from '#broker/system/http/service-error'
+import { describeError, fieldsOf } from '#broker/base'
+import {
+  listSubjects,
+  listUnknownFields,
+  MAX_PARALLEL_SUBJECTS,
+  type OpenFields,
+  SubjectBatch,
+  withoutFields,
+} from '#broker/client'
+import { formatNames } from '#broker/data'
+import { nullIfNotFound } from '#broker/system'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { inParallel } from '../../runtime/in-parallel.ts'
-import { describeLeftSettings } from '../decode/left-settings.ts'
-import type { RegistryReader } from '../decode/registry-reader.ts'
+import { describeLeftSettings, type RegistryReader } from '../decode/index.ts'
 import { type ReferencedVersion, type SchemaState, toVersionName } from './cluster-state.ts'
 
 interface SchemaSelection {

@@ -1,8 +1,8 @@
 /** Reads the configuration of a cluster. If a part cannot be read, the call fails: a gap would look like a difference. */
 
-import { KafkaError } from '#broker'
-import { formatNames } from '#broker/data/text/format-names'
-import { NEEDS_OPERATION } from '#broker/model/fixed-phrases'
+import { formatNames } from '#broker/data'
+import { NEEDS_OPERATION } from '#broker/model'
+import { KafkaError } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import type { ConnectionProfile } from '#contract/app/connections'
 import { explainCaveats } from '#contract/caveat'
@@ -13,14 +13,16 @@ import type { EntityQuotas } from '#contract/kafka/quotas'
 import { countRoleDrift, ROLES_DENIED, type Role } from '#contract/kafka/roles'
 import type { ConnectionId } from '#contract/values'
 import { inParallel } from '../../runtime/in-parallel.ts'
-import type { ClusterAndConnectAccess } from '../cluster/connect/connect-access.ts'
-import { findOwnerByName } from '../cluster/owners/owners.ts'
-import { isRefusal } from '../cluster/rights/refusals.ts'
-import { listSqlObjects } from '../cluster/streaming/sql-objects.ts'
-import { formatItemError } from '../cluster/view/cluster-access.ts'
-import { toConfigEntries, toTopicOverrides } from '../cluster/view/config-entries.ts'
-import { openRegistry as openRegistryClient } from '../decode/open-registry.ts'
-import { RegistryReader } from '../decode/registry-reader.ts'
+import {
+  type ClusterAndConnectAccess,
+  findOwnerByName,
+  formatItemError,
+  isRefusal,
+  listSqlObjects,
+  toConfigEntries,
+  toTopicOverrides,
+} from '../cluster/index.ts'
+import { openRegistry as openRegistryClient, RegistryReader } from '../decode/index.ts'
 import { type ClusterState, createEmptyState, type ObjectFilter } from './cluster-state.ts'
 import { readLiveSchemas } from './read-live-schemas.ts'
 import { readReplicaCounts } from './read-replica-counts.ts'

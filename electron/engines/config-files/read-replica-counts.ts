@@ -1,9 +1,9 @@
 /** Finds the replication factors of topics. Metadata alone is not enough: it lists the old and the new replicas of a move. */
-import { type KafkaClient, KafkaError } from '#broker'
-import { formatNames } from '#broker/data/text/format-names'
+import type { KafkaClient } from '#broker/client'
+import { formatNames } from '#broker/data'
+import { KafkaError } from '#broker/protocol'
 import type { TopicSummary } from '#contract/kafka/topics'
-import { isRefusal } from '../cluster/rights/refusals.ts'
-import { withAppErrors } from '../cluster/view/cluster-access.ts'
+import { isRefusal, withAppErrors } from '../cluster/index.ts'
 import type { TopicState } from './cluster-state.ts'
 
 type ReplicaCounts = Pick<TopicState, 'replicationFactor' | 'minReplicationFactor'>

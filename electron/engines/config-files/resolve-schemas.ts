@@ -1,11 +1,8 @@
 /** Asks the registry about the schemas of files, because only the registry knows whether two texts are the same schema. */
-import { nullIfFailed } from '#broker/client/registry/list-schemas'
-import { haveSameFields } from '#broker/client/registry/open-fields'
-import { MAX_PARALLEL_SUBJECTS } from '#broker/client/registry/subject-batch'
-import { findVersion } from '#broker/client/registry/subject-versions'
+import { findVersion, haveSameFields, MAX_PARALLEL_SUBJECTS, nullIfFailed } from '#broker/client'
 import type { SchemaReference } from '#contract/kafka/schemas'
 import { inParallel } from '../../runtime/in-parallel.ts'
-import type { RegistryReader } from '../decode/registry-reader.ts'
+import type { RegistryReader } from '../decode/index.ts'
 import { type ClusterState, type SchemaState, type SchemaStep, toVersionName } from './cluster-state.ts'
 import { sortByNeeds } from './diff-states.ts'
 import type { ConfigFiles } from './read-files.ts'

@@ -1,6 +1,6 @@
 /** The building blocks of the resource formats. Their errors name the nearest valid name. */
 import { z } from 'zod'
-import { findNearestName } from '#broker/data/text/nearest-name'
+import { findNearestName } from '#broker/data'
 
 /** Kubernetes and the operator add fields here, so unknown ones are allowed. */
 const Metadata = z.object({

@@ -1,9 +1,9 @@
 /** Turns Strimzi's `Kafka` and `KafkaNodePool` into the settings of a local cluster. It does no I/O. */
 import { z } from 'zod'
-import { type KafkaRelease, parseRelease } from '#broker'
-import { brokerConfigs } from '#broker/server/config/broker-configs'
+import { type KafkaRelease, parseRelease } from '#broker/model'
+import { brokerConfigs } from '#broker/server'
 import { MAX_LOCAL_BROKERS } from '#contract/kafka/local-cluster'
-import { findReasonToSkip, limitReplicas } from '../project/plan-configs.ts'
+import { findReasonToSkip, limitReplicas } from '../project/index.ts'
 import type { ConfigFiles } from './read-files.ts'
 import { choice, resource, Settings } from './resource-fields.ts'
 

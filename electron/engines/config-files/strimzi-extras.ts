@@ -1,6 +1,6 @@
 /** Reads the parts of Strimzi's resources that describe no object: annotations, workers, and fields for the operator. */
-import { fieldsOf } from '#broker/base/objects'
-import type { OwnerFacts } from '../cluster/owners/owners.ts'
+import { fieldsOf } from '#broker/base'
+import type { OwnerFacts } from '../cluster/index.ts'
 import type { FieldPath, Resource } from './read-documents.ts'
 
 const PAUSE = 'strimzi.io/pause-reconciliation'

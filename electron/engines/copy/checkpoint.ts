@@ -5,7 +5,7 @@
 
 import path from 'node:path'
 import { z } from 'zod'
-import type { Logger } from '#broker/base/logger'
+import type { Logger } from '#broker/base'
 import { CopyProgress, SkippedRecord } from '#contract/kafka/copy'
 import { JsonStore } from '../../store/json-store.ts'
 import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'

@@ -1,6 +1,5 @@
 /** Parses text that may be JSON, such as the payload that an outbox keeps in a string. */
-import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
-import { PayloadError } from '#broker/data/payload-error'
+import { type JsonNode, PayloadError, parseJsonNode } from '#broker/data'
 
 /** JSON that is inside more strings than this counts as plain text. */
 export const MAX_EMBEDDING_DEPTH = 4

@@ -3,12 +3,12 @@
  * Invariant: the counts, the position and the committed records of a checkpoint describe the same records.
  */
 
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import { approximate, incomplete, mergeCaveats } from '#contract/caveat'
 import type { SkippedRecord } from '#contract/kafka/copy'
 import { describeUnreadableTime } from '#logic/filter/time-value'
 import { toFileError } from '../../runtime/file-error.ts'
-import { MATCH_CASE } from '../read/filters/letter-cases.ts'
+import { MATCH_CASE } from '../read/index.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
 import { DROPPED_TOMBSTONES_NOTE, type Pipeline } from './pipeline.ts'
 import { describePlace, toSkippedRecord } from './skipped-record.ts'

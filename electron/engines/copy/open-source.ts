@@ -1,15 +1,16 @@
 /** Opens the source of a copy, with the reader of its payloads. */
 
-import type { KafkaClient } from '#broker'
-import { assert } from '#broker/base/assert'
-import { rankSubject } from '#broker/client/registry/find-schemas-in-topic'
-import { listSubjects } from '#broker/client/registry/list-subjects'
-import type { RegistryClient } from '#broker/client/registry/registry-client'
-import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-name'
-import { ThreadClient } from '../cluster/view/client-cache.ts'
-import type { ClusterAddress } from '../cluster/view/cluster-access.ts'
-import { readsValueFields } from '../decode/latest-schemas.ts'
-import { openRegistry } from '../decode/open-registry.ts'
+import { assert } from '#broker/base'
+import {
+  DEFAULT_CONTEXT,
+  type KafkaClient,
+  listSubjects,
+  parseSubject,
+  type RegistryClient,
+  rankSubject,
+} from '#broker/client'
+import { type ClusterAddress, ThreadClient } from '../cluster/index.ts'
+import { openRegistry, readsValueFields } from '../decode/index.ts'
 import { type FileReader, openFileReader } from './files/file-source.ts'
 import { chooseImportFormat } from './files/import-format.ts'
 import { PayloadReader } from './payload-reader.ts'

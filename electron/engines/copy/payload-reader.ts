@@ -1,17 +1,22 @@
 /** Decodes the keys and values of a source as the message browser does, and encodes changed text in the same way. */
 
-import type { RecordView } from '#broker'
-import type { PathOptions } from '#broker/data/paths/value-view'
-import { readText } from '#broker/data/serde/text-decoder'
-import { isVendorKey } from '#broker/data/serde/vendor-frame'
+import type { PathOptions } from '#broker/data'
+import { isVendorKey, readText } from '#broker/data/serde'
+import type { RecordView } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import { AUTOMATIC_FORMATS, type PayloadFormat, type PayloadFormats } from '#contract/types/payload-formats'
-import { isUtf8, openOwnCodec } from '../decode/payload-format.ts'
-import type { PayloadWithDecoder } from '../decode/schema-matcher.ts'
-import type { DecodedPayload, PayloadPart, SchemaPayload } from '../decode/schema-payload.ts'
-import { SchemaPreloader, type UnreadRecords } from '../decode/schema-preloader.ts'
-import { DecodedRecord } from '../read/decoded-record.ts'
-import { tryEncodeText } from '../write/encode-text.ts'
+import {
+  type DecodedPayload,
+  isUtf8,
+  openOwnCodec,
+  type PayloadPart,
+  type PayloadWithDecoder,
+  type SchemaPayload,
+  SchemaPreloader,
+  type UnreadRecords,
+} from '../decode/index.ts'
+import { DecodedRecord } from '../read/index.ts'
+import { tryEncodeText } from '../write/index.ts'
 import { encodeLike, type SourceSchemas } from './schemas/source-schemas.ts'
 import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
 

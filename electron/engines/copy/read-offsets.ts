@@ -1,7 +1,7 @@
-import type { KafkaClient, OffsetRange } from '#broker'
-import { MIB } from '#broker/base/units'
-import type { RecordView } from '#broker/protocol/record'
-import { readNewest } from '../write/topic-sample.ts'
+import { MIB } from '#broker/base'
+import type { KafkaClient, OffsetRange } from '#broker/client'
+import type { RecordView } from '#broker/protocol'
+import { readNewest } from '../write/index.ts'
 import { OffsetSet, spanRanges } from './target/offset-set.ts'
 
 const TIMEOUT_MS = 3_600_000

@@ -1,32 +1,34 @@
 /** Converts records for a topic: their schema ids, partitions and timestamps. Refuses records that the broker would. */
 
-import { type BatchRecord, type KafkaClient, systemRuntime } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { RegistryEndpoint } from '#broker/client/registry/registry-client'
-import { listWriteRules } from '#broker/client/registry/write-rules'
-import { isInternalFormat } from '#broker/data/serde/formats/internal-records'
-import { isWindowFormat } from '#broker/data/serde/formats/windowed-key'
-import { readText } from '#broker/data/serde/text-decoder'
-import { isVendorKey, parseVendorKey } from '#broker/data/serde/vendor-frame'
-import type { CompressionName } from '#broker/protocol/compression/codec'
-import type { RecordHeader } from '#broker/protocol/record'
-import { encodeBatch } from '#broker/protocol/record-batch-records'
-import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/protocol/schema-frame'
+import { BoundedCache } from '#broker/base'
+import { type BatchRecord, type KafkaClient, listWriteRules, type RegistryEndpoint } from '#broker/client'
+import { isInternalFormat, isVendorKey, isWindowFormat, parseVendorKey, readText } from '#broker/data/serde'
+import {
+  type CompressionName,
+  encodeBatch,
+  type RecordHeader,
+  readSchemaFrame,
+  SCHEMA_HEADERS,
+  withSchemaFrame,
+} from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError, type Choice } from '#contract/errors'
 import type { SchemaMapping, TopicTarget } from '#contract/kafka/copy'
 import { describeFormat } from '#contract/types/payload-formats'
 import type { WritePlan } from '#contract/types/write-plan'
-import { openRegistry } from '../decode/open-registry.ts'
-import { decodeAs, isUtf8 } from '../decode/payload-format.ts'
-import { SchemaDecoders } from '../decode/schema-decoders.ts'
-import type { PayloadPart } from '../decode/schema-payload.ts'
-import { checkWriteRules } from '../write/check-write-rules.ts'
-import { describeHabit } from '../write/describe-plan.ts'
-import { KeyFollower, type PlacedRecord, SINGLE_KEY_NOTES } from '../write/keys/key-follower.ts'
-import { hasSchemaId } from '../write/plan-write.ts'
-import { mayBeEnvelope, TopicFitter } from '../write/topic-fitter.ts'
-import { CURRENT_TIME } from '../write/topic-rules.ts'
+import { decodeAs, isUtf8, openRegistry, type PayloadPart, SchemaDecoders } from '../decode/index.ts'
+import {
+  CURRENT_TIME,
+  checkWriteRules,
+  describeHabit,
+  hasSchemaId,
+  KeyFollower,
+  mayBeEnvelope,
+  type PlacedRecord,
+  SINGLE_KEY_NOTES,
+  TopicFitter,
+} from '../write/index.ts'
 import type { Cell } from './files/file-rows.ts'
 import { fitSchema } from './files/fit-schema.ts'
 import { chooseImportFormat, encodeInFormat, type ImportFormat, isPayload } from './files/import-format.ts'

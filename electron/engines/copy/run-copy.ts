@@ -2,10 +2,9 @@
 
 import { existsSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
-import { systemRuntime } from '#broker'
-import { ChangeNotifier } from '#broker/base/change-notifier'
-import { silentLogger } from '#broker/base/logger'
-import { Masker } from '#broker/data/masking/masker'
+import { ChangeNotifier, silentLogger } from '#broker/base'
+import { Masker } from '#broker/data/masking'
+import { systemRuntime } from '#broker/system'
 import { AppError, refusal } from '#contract/errors'
 import type { CopySpeed } from '#contract/kafka/copy'
 import { partialPath } from '../../runtime/partial-path.ts'

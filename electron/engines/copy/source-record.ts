@@ -1,6 +1,6 @@
 /** The records that flow through a copy, and the interface of their sources. */
 
-import type { Int64 } from '#broker/base/int64'
+import type { Int64 } from '#broker/base'
 import {
   RecordCursor,
   type RecordHeader,
@@ -9,7 +9,7 @@ import {
   recordBodySize,
   varintSize,
   writeRecord,
-} from '#broker/protocol/record'
+} from '#broker/protocol'
 import { type Caveat } from '#contract/caveat'
 import type { Choice } from '#contract/errors'
 import type { CopyProgress } from '#contract/kafka/copy'

@@ -1,24 +1,14 @@
 /** Reads fixed offset ranges of a topic, or selected records in them. The records of a partition keep their order. */
 
 import { setTimeout } from 'node:timers/promises'
-import {
-  type KafkaClient,
-  KafkaError,
-  type OffsetRange,
-  type PartitionReader,
-  pollRanges,
-  systemRuntime,
-} from '#broker'
-import type { CompressionName } from '#broker/protocol/compression/codec'
+import { type KafkaClient, type OffsetRange, type PartitionReader, pollRanges } from '#broker/client'
+import { type CompressionName, KafkaError } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { CopyProgress, SelectedRecord, TopicSource } from '#contract/kafka/copy'
-import { openLongRead } from '../cluster/fetching/long-read-source.ts'
-import type { StoreAddress } from '../cluster/fetching/store-channel.ts'
-import { toAppError } from '../cluster/view/cluster-access.ts'
-import { describeDeleted } from '../read/omissions.ts'
-import { countOffsets, planScan, type ScanPlan } from '../read/scan-ranges.ts'
-import { compileTimeRange } from '../read/time-range.ts'
+import { openLongRead, type StoreAddress, toAppError } from '../cluster/index.ts'
+import { compileTimeRange, countOffsets, describeDeleted, planScan, type ScanPlan } from '../read/index.ts'
 import { type Source, type SourcePosition, SourceRecord } from './source-record.ts'
 
 const CHUNK_RECORDS = 2_000

@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import { COMPRESSION_NAMES } from '#broker/protocol/compression/codec'
+import { COMPRESSION_NAMES } from '#broker/protocol'
 import type { MaskingRules } from '#contract/app/settings'
 import { Caveats } from '#contract/caveat'
 import { query, stream } from '#contract/define'
@@ -18,7 +18,7 @@ import {
   TopicSource,
 } from '#contract/kafka/copy'
 import { WritePlan } from '#contract/types/write-plan'
-import type { ClusterAddress } from '../cluster/view/cluster-access.ts'
+import type { ClusterAddress } from '../cluster/index.ts'
 import { RulePlan } from './plan/rule-plan.ts'
 import type { RuleSettings } from './transform/compile-rule.ts'
 

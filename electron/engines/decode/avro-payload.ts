@@ -1,25 +1,28 @@
 /** Decodes and encodes Avro without a schema id: with the schema that the user has chosen, or in an object container. */
 
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { DeclaredNames } from '#broker/data/paths/value-view'
-import { PayloadError } from '#broker/data/payload-error'
-import { lookInsideBytes } from '#broker/data/serde/avro/avro-bytes'
-import { parseAvroSchema, toAvroJson } from '#broker/data/serde/avro/avro-codec'
+import { BoundedCache } from '#broker/base'
+import { type DeclaredNames, PayloadError } from '#broker/data'
 import {
+  type AvroReader,
+  type AvroType,
+  avroTextSchema,
   canBeList,
+  chooseAvroType,
+  compileReader,
   decodeContainer,
   encodeContainer,
+  type InnerParts,
+  InvalidSchemaError,
   keepHeaderEntries,
+  listDeclaredNames,
+  lookInsideBytes,
+  observeParts,
+  openPlainAvroCodec,
+  parseAvroSchema,
+  type SchemaCodec,
+  toAvroJson,
   unpackContainer,
-} from '#broker/data/serde/avro/avro-container'
-import { listDeclaredNames } from '#broker/data/serde/avro/avro-names'
-import { avroTextSchema } from '#broker/data/serde/avro/avro-text-schema'
-import type { AvroType } from '#broker/data/serde/avro/avro-type'
-import { type AvroReader, compileReader } from '#broker/data/serde/avro/compile-reader'
-import { chooseAvroType, openPlainAvroCodec } from '#broker/data/serde/avro/plain-avro'
-import { type InnerParts, observeParts } from '#broker/data/serde/inner-bytes'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { InvalidSchemaError } from '#broker/data/serde/schema-source'
+} from '#broker/data/serde'
 import type { AvroSchema } from '#contract/types/avro-schema'
 import { MAX_SCHEMA_FILE_CHARACTERS } from '#contract/types/proto-schema'
 

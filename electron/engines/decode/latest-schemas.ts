@@ -2,9 +2,8 @@
  * An application that reads with the latest Avro or Protobuf schema gets a default for each field that an older record lacks.
  * Conditions, columns and SQL read in the same way. Each read has its own `LatestSchemas`, so that all its records have one reader.
  */
-import type { SchemaText } from '#broker/data/serde/schema-codec'
-import { isVendorKey } from '#broker/data/serde/vendor-frame'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { isVendorKey, type SchemaText } from '#broker/data/serde'
+import type { SchemaIdOrGuid } from '#broker/protocol'
 import { approximate, type Caveat } from '#contract/caveat'
 import type { ScanInput } from '#contract/kafka/messages'
 import { mayMeanValueField } from '#logic/filter/field-path'

@@ -1,12 +1,16 @@
 /** Names the settings of a registry that belong to no version, and that therefore move with no schema. */
 
-import { haveSameFields } from '#broker/client/registry/open-fields'
-import type { RegistryClient } from '#broker/client/registry/registry-client'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
-import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-name'
-import { NO_SETTINGS } from '#broker/client/registry/subject-settings'
-import { formatNames } from '#broker/data/text/format-names'
-import { nullIfStatus } from '#broker/system/http/service-error'
+import {
+  DEFAULT_CONTEXT,
+  haveSameFields,
+  MAX_PARALLEL_SUBJECTS,
+  NO_SETTINGS,
+  parseSubject,
+  type RegistryClient,
+  SubjectBatch,
+} from '#broker/client'
+import { formatNames } from '#broker/data'
+import { nullIfStatus } from '#broker/system'
 import { inParallel } from '../../runtime/in-parallel.ts'
 
 interface Selection {

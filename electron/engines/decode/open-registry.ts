@@ -1,12 +1,9 @@
 /** The registry client, with the errors and the advice of the app. */
-import { systemRuntime } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { toConfluentUrl } from '#broker/client/registry/apicurio-url'
-import { RegistryClient, type RegistryEndpoint } from '#broker/client/registry/registry-client'
-import { asSentence } from '#broker/data/text/sentence'
-import type { HttpClient } from '#broker/system/http/http-client'
-import type { ServiceOptions } from '#broker/system/http/service-client'
-import type { ServiceError } from '#broker/system/http/service-error'
+
+import { BoundedCache } from '#broker/base'
+import { RegistryClient, type RegistryEndpoint, toConfluentUrl } from '#broker/client'
+import { asSentence } from '#broker/data'
+import { type HttpClient, type ServiceError, type ServiceOptions, systemRuntime } from '#broker/system'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { ERROR_CODE_BY_FAILURE } from '../../runtime/service-failure.ts'
 

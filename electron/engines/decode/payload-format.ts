@@ -1,27 +1,30 @@
 /** Decodes and encodes keys and values in the formats that need no schema registry, such as Long or MessagePack. */
 
-import { PayloadError } from '#broker/data/payload-error'
-import { isAvroContainer } from '#broker/data/serde/avro/avro-container'
-import { cborCodec } from '#broker/data/serde/formats/cbor'
-import { CHARACTER_SET_CODECS, startsWithUtf16Mark } from '#broker/data/serde/formats/character-sets'
-import { FIXED_SIZE_CODECS } from '#broker/data/serde/formats/fixed-size'
-import type { FormatCodec } from '#broker/data/serde/formats/format-codec'
-import { gzipCodec } from '#broker/data/serde/formats/gzip'
-import { type InternalFormat, isInternalFormat } from '#broker/data/serde/formats/internal-records'
-import { messagePackCodec } from '#broker/data/serde/formats/message-pack'
-import { rawProtobufCodec } from '#broker/data/serde/formats/raw-protobuf'
+import { PayloadError } from '#broker/data'
 import {
+  CHARACTER_SET_CODECS,
+  cborCodec,
   decodeWindowedKey,
   detectWindowFormat,
   encodeWindowedKey,
+  FIXED_SIZE_CODECS,
+  type FormatCodec,
+  gzipCodec,
+  type InternalFormat,
+  InvalidSchemaError,
+  isAvroContainer,
+  isInternalFormat,
+  isJson,
   isWindowFormat,
+  messagePackCodec,
+  openPlainProtobufCodec,
+  rawProtobufCodec,
+  readText,
+  type SchemaCodec,
+  startsWithUtf16Mark,
   windowSizeBytes,
-} from '#broker/data/serde/formats/windowed-key'
-import { xmlCodec } from '#broker/data/serde/formats/xml'
-import { openPlainProtobufCodec } from '#broker/data/serde/protobuf/protobuf-codec'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { InvalidSchemaError } from '#broker/data/serde/schema-source'
-import { isJson, readText } from '#broker/data/serde/text-decoder'
+  xmlCodec,
+} from '#broker/data/serde'
 import type { AvroSchema } from '#contract/types/avro-schema'
 import {
   type CodecFormat,

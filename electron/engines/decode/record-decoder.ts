@@ -3,27 +3,24 @@
  * class, so they show the same text.
  */
 
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { LONG_BYTES } from '#broker/base/units'
-import { isAvroContainer } from '#broker/data/serde/avro/avro-container'
+import { BoundedCache, LONG_BYTES } from '#broker/base'
 import {
+  ConnectEnvelopeCodec,
   decodeInternalRecord,
-  type InternalFormat,
-  internalFormatOfTopic,
-  isInternalFormat,
-} from '#broker/data/serde/formats/internal-records'
-import {
   decodeWindowedKey,
   detectWindowFormat,
+  type InternalFormat,
+  internalFormatOfTopic,
+  isAvroContainer,
+  isInternalFormat,
   isWindowFormat,
+  readMessageName,
+  type SchemaCodec,
+  type SchemaText,
   type WindowFormat,
   windowSizeBytes,
-} from '#broker/data/serde/formats/windowed-key'
-import { ConnectEnvelopeCodec } from '#broker/data/serde/model/connect-envelope'
-import type { SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
-import { readMessageName } from '#broker/data/serde/vendor-frame'
-import type { RecordView } from '#broker/protocol/record'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+} from '#broker/data/serde'
+import type { RecordView, SchemaIdOrGuid } from '#broker/protocol'
 import type { PayloadFormat, PayloadFormats } from '#contract/types/payload-formats'
 import { type DecoderContext, isDecoder } from './decoder-plugin.ts'
 import {

@@ -2,14 +2,16 @@
  * Finds the schema of a message that Protobuf's `Any` names. A registry has no index of its types, so this class keeps the latest
  * version of each Protobuf subject, which takes one request for 1,000 subjects. It parses a schema only if a record needs it.
  */
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import type { SubjectVersion } from '#broker/client/registry/list-schemas'
-import type { RegistryClient } from '#broker/client/registry/registry-client'
-import { allMessages } from '#broker/data/serde/protobuf/message-indexes'
-import { parseProtoFile } from '#broker/data/serde/protobuf/parse-protobuf'
-import type { AnySchemas, SchemaText } from '#broker/data/serde/schema-codec'
-import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde/schema-source'
+import { BoundedCache, type Clock } from '#broker/base'
+import type { RegistryClient, SubjectVersion } from '#broker/client'
+import {
+  type AnySchemas,
+  allMessages,
+  InvalidSchemaError,
+  parseProtoFile,
+  type ReferencedSchema,
+  type SchemaText,
+} from '#broker/data/serde'
 import { AppError } from '#contract/errors'
 import { RegistryReader } from './registry-reader.ts'
 

@@ -1,15 +1,24 @@
 /** Reads subjects, versions and compatibility levels from a schema registry. */
 
 import { z } from 'zod'
-import { listSchemas, type SubjectVersion, withSubject } from '#broker/client/registry/list-schemas'
-import { listSubjects } from '#broker/client/registry/list-subjects'
-import type { RegistryClient } from '#broker/client/registry/registry-client'
-import { subjectPath } from '#broker/client/registry/registry-client'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
-import { configPath, readSubjectSettings, SettingsReply } from '#broker/client/registry/subject-settings'
-import { readVersion, readVersionNumbers } from '#broker/client/registry/subject-versions'
-import type { RegisteredVersion, WholeSchema } from '#broker/client/registry/whole-schema'
-import { nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
+import {
+  configPath,
+  listSchemas,
+  listSubjects,
+  MAX_PARALLEL_SUBJECTS,
+  type RegisteredVersion,
+  type RegistryClient,
+  readSubjectSettings,
+  readVersion,
+  readVersionNumbers,
+  SettingsReply,
+  SubjectBatch,
+  type SubjectVersion,
+  subjectPath,
+  type WholeSchema,
+  withSubject,
+} from '#broker/client'
+import { nullIfNotFound, nullIfStatus } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { CompatibilityLevel } from '#contract/kafka/schemas'
 import { inParallel } from '../../runtime/in-parallel.ts'

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import http from 'node:http'
 import { expect, it, onTestFinished } from 'vitest'
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import { SchemaDecoders } from './schema-decoders.ts'
 
 /** The artifact to which the id 5 leads. */

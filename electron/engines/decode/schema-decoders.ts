@@ -5,25 +5,32 @@
  */
 
 import { z } from 'zod'
-import { systemRuntime } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { fetchApicurioSchema, findOtherIdKind } from '#broker/client/registry/apicurio-client'
-import { isApicurioUrl } from '#broker/client/registry/apicurio-url'
-import { AmbiguousIdError, findSchemasInTopic } from '#broker/client/registry/find-schemas-in-topic'
-import { findSchemasOfId, type SchemaOfId } from '#broker/client/registry/find-schemas-of-id'
-import type { RegistryClient, ResolvedSchema } from '#broker/client/registry/registry-client'
-import { subjectPath } from '#broker/client/registry/registry-client'
-import { listTopicSubjects } from '#broker/client/registry/subject-name'
-import type { AnySchemas, SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
-import { isVendorKey, parseVendorKey } from '#broker/data/serde/vendor-frame'
-import { asSentence } from '#broker/data/text/sentence'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import { findServiceError, nullIfNotFound, ServiceError } from '#broker/system/http/service-error'
+import { BoundedCache, type Clock, describeError } from '#broker/base'
+import {
+  AmbiguousIdError,
+  fetchApicurioSchema,
+  findOtherIdKind,
+  findSchemasInTopic,
+  findSchemasOfId,
+  isApicurioUrl,
+  listTopicSubjects,
+  type RegistryClient,
+  type ResolvedSchema,
+  type SchemaOfId,
+  subjectPath,
+} from '#broker/client'
+import { asSentence } from '#broker/data'
+import {
+  type AnySchemas,
+  isVendorKey,
+  parseVendorKey,
+  type SchemaCodec,
+  type SchemaText,
+} from '#broker/data/serde'
+import type { SchemaIdOrGuid } from '#broker/protocol'
+import { findServiceError, nullIfNotFound, ServiceError, systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
-import type { ClusterAddress } from '../cluster/view/cluster-access.ts'
-import { fetchGlueSchema, findLatestGlueId } from '../cluster/view/glue-client.ts'
+import { type ClusterAddress, fetchGlueSchema, findLatestGlueId } from '../cluster/index.ts'
 import { openRegistry } from './open-registry.ts'
 import type { RegistryAnySchemas } from './registry-any-schemas.ts'
 

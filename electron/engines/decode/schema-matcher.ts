@@ -4,13 +4,10 @@
  * tell them apart.
  */
 
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { LONG_BYTES } from '#broker/base/units'
-import { containsTopicName } from '#broker/client/registry/subject-name'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { isVendorKey } from '#broker/data/serde/vendor-frame'
-import { type RecordView } from '#broker/protocol/record'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { BoundedCache, LONG_BYTES } from '#broker/base'
+import { containsTopicName } from '#broker/client'
+import { isJson, isVendorKey } from '#broker/data/serde'
+import type { RecordView, SchemaIdOrGuid } from '#broker/protocol'
 import type { SchemaDecoder, SchemaDecoders } from './schema-decoders.ts'
 import {
   findSchemaPayload,

@@ -1,15 +1,24 @@
 /** Finds and decodes payloads that use a registered schema. */
 
-import { describeError } from '#broker/base/logger'
-import type { DeclaredNames } from '#broker/data/paths/value-view'
-import { type InnerParts, observeParts } from '#broker/data/serde/inner-bytes'
-import { hasTextAt } from '#broker/data/serde/json-text/json-bytes'
-import type { ConnectType } from '#broker/data/serde/model/connect-envelope'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { readHeaderKey, readVendorKey } from '#broker/data/serde/vendor-frame'
-import { KafkaError } from '#broker/protocol/kafka-error'
-import { RecordCursor, type RecordView } from '#broker/protocol/record'
-import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { describeError } from '#broker/base'
+import type { DeclaredNames } from '#broker/data'
+import {
+  type ConnectType,
+  hasTextAt,
+  type InnerParts,
+  observeParts,
+  readHeaderKey,
+  readVendorKey,
+  type SchemaCodec,
+} from '#broker/data/serde'
+import {
+  KafkaError,
+  RecordCursor,
+  type RecordView,
+  readSchemaFrame,
+  SCHEMA_HEADERS,
+  type SchemaIdOrGuid,
+} from '#broker/protocol'
 import type { AvroSchema } from '#contract/types/avro-schema'
 import type { DecodedFormat } from '#contract/types/payload-formats'
 import type { SchemaDecoder } from './schema-decoders.ts'

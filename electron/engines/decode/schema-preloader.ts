@@ -5,9 +5,7 @@
  * Each id is requested by itself. The registry's list of all schemas can have megabytes, and omits deleted subjects and other contexts.
  */
 
-import { KafkaError } from '#broker/protocol/kafka-error'
-import type { RecordView } from '#broker/protocol/record'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { KafkaError, type RecordView, type SchemaIdOrGuid } from '#broker/protocol'
 import { RecordDecoder, type TopicFormats } from './record-decoder.ts'
 import type { Schemas } from './schema-matcher.ts'
 

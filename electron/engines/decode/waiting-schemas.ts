@@ -1,8 +1,8 @@
 /** The schemas as a read uses them. A read that would miss records without them waits while the registry is slow, busy or away. */
-import { systemRuntime } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import { type OutageOptions, waitOutOutage } from '#broker/system/http/wait-out-outage'
+
+import { BoundedCache } from '#broker/base'
+import type { SchemaIdOrGuid } from '#broker/protocol'
+import { type OutageOptions, systemRuntime, waitOutOutage } from '#broker/system'
 import { MAX_DECODERS, type SchemaDecoder, type SchemaDecoders } from './schema-decoders.ts'
 
 /** What a read needs of `SchemaDecoders`. */

@@ -4,10 +4,9 @@
  * hides: a name that is hidden in one statement is hidden in all statements that the query depends on.
  */
 
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Masker } from '#broker/data/masking/masker'
-import { MASK } from '#broker/data/text/mask'
-import { replaceQuotes } from '#broker/data/text/quoted-text'
+import { BoundedCache } from '#broker/base'
+import { MASK, replaceQuotes } from '#broker/data'
+import type { Masker } from '#broker/data/masking'
 import { splitStatements, type Token, tokenize } from '#broker/ecosystem/ksql/index'
 
 /** Stands for all names that an engine makes up. */

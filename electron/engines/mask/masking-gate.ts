@@ -2,7 +2,7 @@
  * Masks the messages in all results, stream items and errors of the services, so that a new method cannot forget it.
  * Records are masked earlier, where they are read, because filters and queries must not see them either.
  */
-import { Masker, type MaskerRules } from '#broker/data/masking/masker'
+import { Masker, type MaskerRules } from '#broker/data/masking'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import type { ConnectionId } from '#contract/values'

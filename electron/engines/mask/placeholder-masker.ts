@@ -3,8 +3,8 @@
  * values get different ones, and a null or an empty text stays as it is. A placeholder is a keyed hash, so nobody can compute that of a guess.
  */
 import { createHmac, hash, randomBytes } from 'node:crypto'
-import { Masker, type MaskerRules } from '#broker/data/masking/masker'
-import { MASK, PLACEHOLDER_TAG_LENGTH } from '#broker/data/text/mask'
+import { MASK, PLACEHOLDER_TAG_LENGTH } from '#broker/data'
+import { Masker, type MaskerRules } from '#broker/data/masking'
 
 /** It is stored nowhere, so placeholders change when the app restarts. */
 let processSecret: Buffer | undefined

@@ -1,7 +1,7 @@
 /** Turns a broker's service or its properties file into what Kafka would read as its `server.properties`. */
 import path from 'node:path'
-import type { ServiceName } from '#broker'
-import { parseProperties } from '#broker/data/text/java-properties'
+import { parseProperties } from '#broker/data'
+import type { ServiceName } from '#broker/launch'
 import type { ComposeService, PublishedPort } from './compose-service.ts'
 import {
   BITNAMI_ALIAS,

@@ -1,6 +1,6 @@
 /** Reads the services of Compose files, with variables, anchors, `extends`, `include` and overrides. It runs nothing. */
 import path from 'node:path'
-import { fieldsOf, isObject } from '#broker/base/objects'
+import { fieldsOf, isObject } from '#broker/base'
 import { entriesOf, type Fields, listOf, merge, RESET_PREFIX, textOf, toLongSyntax } from './compose-merge.ts'
 import { ComposeService, type Substitution } from './compose-service.ts'
 import { parseYaml } from './compose-yaml.ts'

@@ -1,6 +1,6 @@
 /** Gives each key of a service one syntax, and merges definitions. Source: the Compose specification, "Merge". */
 import path from 'node:path'
-import { fieldsOf, isObject } from '#broker/base/objects'
+import { fieldsOf, isObject } from '#broker/base'
 import { resolvePath } from './local-files.ts'
 
 export type Fields = Readonly<Record<string, unknown>>

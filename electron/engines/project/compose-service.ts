@@ -1,6 +1,6 @@
 /** One service of a Compose project. Reading marks each key, variable, port, mount and file that it uses. */
 import path from 'node:path'
-import { fieldsOf, isObject } from '#broker/base/objects'
+import { fieldsOf, isObject } from '#broker/base'
 import { entriesOf, type Fields, listOf, splitCommand, textOf } from './compose-merge.ts'
 import { isFile, listFolder, readText } from './local-files.ts'
 import { Marked } from './marked.ts'

@@ -1,8 +1,6 @@
 /** Reads YAML as Compose does, which accepts more than the YAML standard. */
 import { type Document, isCollection, isNode, isScalar, Pair, parseAllDocuments, Scalar, visit } from 'yaml'
-import { isStackOverflow } from '#broker/base/is-stack-overflow'
-import { describeError } from '#broker/base/logger'
-import { fieldsOf } from '#broker/base/objects'
+import { describeError, fieldsOf, isStackOverflow } from '#broker/base'
 import { type Fields, RESET_PREFIX } from './compose-merge.ts'
 import { readText, refuse } from './local-files.ts'
 

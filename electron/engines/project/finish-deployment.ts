@@ -1,10 +1,13 @@
 /** Runs the init steps of a deployment after the brokers have started, and reports the result. */
 import path from 'node:path'
-import { type ClusterServices, containerAddressesOf, type LocalCluster } from '#broker'
-import { containerHostsOf } from '#broker/launch/container-access'
-import type { DeploymentReport } from '#broker/launch/deployment'
-import { SERVICE_NAMES } from '#broker/launch/start-services'
-import { COMPOSE_FOLDER } from '#broker/server/cluster/data-directory'
+import {
+  type ClusterServices,
+  containerAddressesOf,
+  containerHostsOf,
+  type DeploymentReport,
+  SERVICE_NAMES,
+} from '#broker/launch'
+import { COMPOSE_FOLDER, type LocalCluster } from '#broker/server'
 import type { ContainerAccess } from './docker/docker-plan.ts'
 import { handOver } from './docker/hand-over.ts'
 import type { Deployment } from './read-deployment.ts'

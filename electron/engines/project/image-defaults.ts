@@ -1,5 +1,5 @@
 /** What the known images do with their variables. Sources: the start scripts of each image. */
-import type { ServiceName } from '#broker'
+import type { ServiceName } from '#broker/launch'
 import type { ComposeService } from './compose-service.ts'
 import { findKafkaVersion } from './service-kinds.ts'
 

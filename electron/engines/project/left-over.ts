@@ -2,7 +2,7 @@
  * Reports what reading has not used. This file knows no case: whatever is unmarked is named, and only the list below
  * decides that something goes into the one line of what cannot matter.
  */
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
 import type { ComposeService, Mount, PublishedPort } from './compose-service.ts'
 import { listFolder } from './local-files.ts'
 import type { Marked } from './marked.ts'

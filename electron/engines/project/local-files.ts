@@ -2,8 +2,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { describeError } from '#broker/base/logger'
-import { MIB } from '#broker/base/units'
+import { describeError, MIB } from '#broker/base'
 import { AppError, type ErrorDetail } from '#contract/errors'
 import { decodeTextFile } from '#logic/files/text-file'
 

@@ -1,7 +1,10 @@
 /** Selects the configs of another cluster that a local cluster can take. */
-import { checkConfigs, KafkaError, type KafkaRelease } from '#broker'
-import { findNearestName } from '#broker/data/text/nearest-name'
-import { brokerConfigs } from '#broker/server/config/broker-configs'
+
+import { findNearestName } from '#broker/data'
+import { checkConfigs } from '#broker/launch'
+import type { KafkaRelease } from '#broker/model'
+import { KafkaError } from '#broker/protocol'
+import { brokerConfigs } from '#broker/server'
 import type { BrokerDefinition } from './broker-definition.ts'
 import { CANNOT_MATTER, sortUnused } from './left-over.ts'
 import type { Notes } from './notes.ts'

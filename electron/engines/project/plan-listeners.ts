@@ -3,12 +3,8 @@
  * another machine is advertised only on request, because clients would send their records there.
  */
 
-import { isLoopbackAddress, isWildcardAddress } from '#broker/base/ip-address'
-import {
-  type ListenerSettings,
-  SECURITY_PROTOCOLS,
-  type SecurityProtocol,
-} from '#broker/server/cluster/node-security'
+import { isLoopbackAddress, isWildcardAddress } from '#broker/base'
+import { type ListenerSettings, SECURITY_PROTOCOLS, type SecurityProtocol } from '#broker/server'
 import type { BrokerDefinition } from './broker-definition.ts'
 import { refuse } from './local-files.ts'
 import type { Notes } from './notes.ts'

@@ -1,15 +1,15 @@
 /** Finds the mechanisms, users, TLS settings and authorizer of a broker's definition. */
-import { splitJaas } from '#broker/data/text/jaas-text'
-import { DEPLOYMENT_ADMIN } from '#broker/launch/deployment'
-import { readPlainUsers } from '#broker/security/sasl/plain-users'
+import { splitJaas } from '#broker/data'
+import { DEPLOYMENT_ADMIN } from '#broker/launch'
+import { readPlainUsers } from '#broker/security'
 import {
+  brokerConfigs,
   type ListenerLogins,
   type ListenerTls,
   type SecurityProtocol,
   usesSasl,
   usesTls,
-} from '#broker/server/cluster/node-security'
-import { brokerConfigs } from '#broker/server/config/broker-configs'
+} from '#broker/server'
 import type { BrokerDefinition } from './broker-definition.ts'
 import type { Notes } from './notes.ts'
 

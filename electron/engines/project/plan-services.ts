@@ -1,8 +1,9 @@
 /** Plans the services beside the brokers that Loupe replaces, and recognises their clients. */
 import { isDeepStrictEqual } from 'node:util'
-import type { ConnectOptions, KsqlOptions, ServiceName } from '#broker'
-import { SERVICES } from '#broker/launch/start-services'
-import { COMPATIBILITY_LEVELS } from '#broker/model/compatibility-levels'
+import type { ConnectOptions } from '#broker/ecosystem/connect/index'
+import type { KsqlOptions } from '#broker/ecosystem/ksql/index'
+import { SERVICES, type ServiceName } from '#broker/launch'
+import { COMPATIBILITY_LEVELS } from '#broker/model'
 import { toConfigName } from './broker-definition.ts'
 import type { ComposeService } from './compose-service.ts'
 import { isConfiguring, isServerStart } from './known-programs.ts'

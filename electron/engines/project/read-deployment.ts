@@ -6,13 +6,19 @@
  * `steps/` gives their commands an effect, and `docker/` prepares the services that Loupe does not run.
  * `broker/launch/deployment.ts` says how the listeners of a file stand beside Loupe's own.
  */
-import { answersRemovedVersions, type ContainerOptions, type KafkaRelease } from '#broker'
-import { isIpv4Address } from '#broker/base/ip-address'
-import { plural } from '#broker/data/text/format-number'
-import { createContainerListener } from '#broker/launch/container-access'
-import type { DeploymentAccess, DeploymentReport } from '#broker/launch/deployment'
-import { SERVICE_NAMES, SERVICES } from '#broker/launch/start-services'
-import { type ListenerSettings, type ScramUser } from '#broker/server/cluster/node-security'
+
+import { isIpv4Address } from '#broker/base'
+import { plural } from '#broker/data'
+import {
+  type ContainerOptions,
+  createContainerListener,
+  type DeploymentAccess,
+  type DeploymentReport,
+  SERVICE_NAMES,
+  SERVICES,
+} from '#broker/launch'
+import { answersRemovedVersions, type KafkaRelease } from '#broker/model'
+import type { ListenerSettings, ScramUser } from '#broker/server'
 import { type BrokerDefinition, listBrokerIds } from './broker-definition.ts'
 import type { DockerPlan } from './docker/docker-plan.ts'
 import { planContainerListener } from './docker/plan-container-listener.ts'

@@ -1,7 +1,7 @@
 /** Sorts the services of Compose files into the brokers of one cluster, its services, its set-up, and the rest. */
 import path from 'node:path'
-import { NEWEST_RELEASE } from '#broker'
-import { SERVICE_NAMES, SERVICES } from '#broker/launch/start-services'
+import { SERVICE_NAMES, SERVICES } from '#broker/launch'
+import { NEWEST_RELEASE } from '#broker/model'
 import { MAX_LOCAL_BROKERS } from '#contract/kafka/local-cluster'
 import {
   type BrokerDefinition,

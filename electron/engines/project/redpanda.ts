@@ -1,7 +1,6 @@
 /** Translates the flags and config files of a Redpanda broker to Kafka's configs. */
 import { parse } from 'yaml'
-import { describeError } from '#broker/base/logger'
-import { fieldsOf } from '#broker/base/objects'
+import { describeError, fieldsOf } from '#broker/base'
 import type { BrokerDefinition } from './broker-definition.ts'
 import type { ComposeService } from './compose-service.ts'
 import { isServerStart } from './known-programs.ts'

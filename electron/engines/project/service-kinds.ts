@@ -1,7 +1,7 @@
 /** Recognises what a service of a Compose file is, by its image, its variables and its command. */
-import type { KafkaRelease, ServiceName } from '#broker'
-import { KAFKA_RELEASES } from '#broker'
-import { SERVICE_NAMES } from '#broker/launch/start-services'
+
+import { SERVICE_NAMES, type ServiceName } from '#broker/launch'
+import { KAFKA_RELEASES, type KafkaRelease } from '#broker/model'
 import type { ComposeService } from './compose-service.ts'
 import type { Call } from './shell/shell.ts'
 

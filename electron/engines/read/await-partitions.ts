@@ -1,6 +1,7 @@
 /** Lets a read plan the partitions that answer at once, and the others when their broker is back. */
-import { type ClusterMetadata, KafkaError } from '#broker'
-import { type OffsetSource, Outage, outlastOutage, shouldWaitFor } from '../cluster/view/outage.ts'
+import type { ClusterMetadata } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
+import { type OffsetSource, Outage, outlastOutage, shouldWaitFor } from '../cluster/index.ts'
 
 type Options = ConstructorParameters<typeof Outage>[1]
 

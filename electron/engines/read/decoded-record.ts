@@ -1,10 +1,15 @@
-import { RecordView } from '#broker/protocol/record'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { RecordView, type SchemaIdOrGuid } from '#broker/protocol'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
-import { formatHex, isUtf8 } from '../decode/payload-format.ts'
-import { RecordDecoder, type TopicFormats } from '../decode/record-decoder.ts'
-import type { PayloadWithDecoder, Schemas } from '../decode/schema-matcher.ts'
-import type { DecodedPayload, PayloadPart } from '../decode/schema-payload.ts'
+import {
+  type DecodedPayload,
+  formatHex,
+  isUtf8,
+  type PayloadPart,
+  type PayloadWithDecoder,
+  RecordDecoder,
+  type Schemas,
+  type TopicFormats,
+} from '../decode/index.ts'
 
 const PARTS = ['value', 'key'] as const
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import { KafkaError } from '#broker/protocol'
 import { checkHeldRanges } from './held-records.ts'
 
 const refuse = () => Promise.reject(new KafkaError('TOPIC_AUTHORIZATION_FAILED'))

@@ -3,12 +3,11 @@
  * other producers. A busy transactional producer always has one open, which ends in a moment. So a read reports only what
  * stays hidden, and compares with the ends that the logs had when it was planned.
  */
-import { type KafkaClient, KafkaError, type OffsetRange } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { countOf } from '#broker/base/count-of'
-import { waitUntil } from '#broker/base/wait-until'
-import { formatNames } from '#broker/data/text/format-names'
-import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+
+import { type Clock, countOf, waitUntil } from '#broker/base'
+import type { KafkaClient, OffsetRange } from '#broker/client'
+import { formatNames } from '#broker/data'
+import { KafkaError, LATEST_TIMESTAMP } from '#broker/protocol'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { countOffsets } from './scan-ranges.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
-import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
+import { KafkaError } from '#broker/protocol'
 import type { RangeInput } from '#contract/kafka/messages'
 import { createFakeClient as createScanClient } from '../../testing/scan-fixture.ts'
 import { estimateHistogram } from './histogram.ts'

@@ -3,20 +3,21 @@
  * timestamp. The number of records in a bucket is the difference between the offsets at its two boundaries. If that puts
  * records into a bucket although they are older, the histogram comes from samples instead (`histogram-samples.ts`).
  */
-import type { Clock } from '#broker/base/clock'
-import { formatNames } from '#broker/data/text/format-names'
-import { MAX_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import type { Clock } from '#broker/base'
+import { formatNames } from '#broker/data'
+import { MAX_TIMESTAMP } from '#broker/protocol'
 import { type Caveat, incomplete } from '#contract/caveat'
 import type { HistogramInput, ScanInput } from '#contract/kafka/messages'
 import type { Histogram } from '#contract/types/histogram'
 import { MAX_DATE_MS } from '#contract/values'
-import { GatheredLookups, type LookupClient } from '../cluster/fetching/gathered-lookups.ts'
 import {
   findOffsetsAtTimes,
+  GatheredLookups,
   LOOKUP_TIMEOUT_MS,
+  type LookupClient,
+  type OffsetSource,
   samplePartitions,
-} from '../cluster/offsets/offsets-at-times.ts'
-import type { OffsetSource } from '../cluster/view/outage.ts'
+} from '../cluster/index.ts'
 import {
   probeForOlderBatch,
   type SampleContext,

@@ -1,9 +1,8 @@
 /** The sentences for what a read has left out. Every reader uses them; `held-records.ts` has that of an open transaction. */
-import { countOf } from '#broker/base/count-of'
-import { MINUTE_MS } from '#broker/base/units'
-import { formatNames } from '#broker/data/text/format-names'
+import { countOf, MINUTE_MS } from '#broker/base'
+import { formatNames } from '#broker/data'
 import { type Caveat, incomplete } from '#contract/caveat'
-import { MAX_CLUSTER_OUTAGE_MS } from '../cluster/view/outage.ts'
+import { MAX_CLUSTER_OUTAGE_MS } from '../cluster/index.ts'
 
 /** `offsetCount` is an upper bound of the records, because markers and compacted records have offsets too. */
 export function describeDeleted(topic: string, offsetCount: number): Caveat[] {

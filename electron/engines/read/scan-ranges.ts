@@ -1,4 +1,6 @@
 /** Calculates the offsets that a scan reads in each partition. */
+
+import { assert, clampInt64, type Int64, int64FromJson } from '#broker/base'
 import {
   type KafkaClient,
   type OffsetRange,
@@ -6,13 +8,11 @@ import {
   type RangeEnd,
   type RangeStart,
   type TopicMetadata,
-} from '#broker'
-import { assert } from '#broker/base/assert'
-import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
+} from '#broker/client'
 import { AppError } from '#contract/errors'
 import type { ScanInput, ScannedLog, ScanRange } from '#contract/kafka/messages'
 import { OffsetSet, type Span, spanAll } from '#logic/records/offset-set'
-import type { OffsetSource } from '../cluster/view/outage.ts'
+import type { OffsetSource } from '../cluster/index.ts'
 
 /** Timeout of the offset lookups. */
 const PLAN_TIMEOUT_MS = 8_000

@@ -3,18 +3,10 @@
  * them. Kafka finds the first record at or after a time. Thus no record of a range comes before its start offset, but
  * any record after its end offset can still belong to it, and any record in between can lie outside it.
  */
-import {
-  type BatchHeader,
-  type KafkaClient,
-  KafkaError,
-  type OffsetRange,
-  pollRanges,
-  type RecordVisitor,
-} from '#broker'
-import { assert } from '#broker/base/assert'
-import { type Int64, int64FromJson } from '#broker/base/int64'
-import type { Runtime } from '#broker/base/runtime'
-import { KIB, MIB } from '#broker/base/units'
+
+import { assert, type Int64, int64FromJson, KIB, MIB, type Runtime } from '#broker/base'
+import { type KafkaClient, type OffsetRange, pollRanges, type RecordVisitor } from '#broker/client'
+import { type BatchHeader, KafkaError } from '#broker/protocol'
 import type { RangeInput, ScanInput } from '#contract/kafka/messages'
 import { countOffsets, type ScanPlan } from './scan-ranges.ts'
 

@@ -1,7 +1,7 @@
 /** What a schema declares holds in SQL, in a small topic and in a large one, and an older record has the defaults of the latest version. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import type { RunningCluster } from '#broker/launch'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { RecordPreview, ScanInput, TopicsScan } from '#contract/kafka/messages'

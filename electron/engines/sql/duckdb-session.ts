@@ -3,7 +3,7 @@
  * built in.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#logic/sql/sql-text'
 

@@ -4,8 +4,8 @@
  */
 
 import { z } from 'zod'
-import type { ByteForm } from '#broker/data/serde/inner-bytes'
-import type { CsvForm } from '#broker/data/text/csv-text'
+import type { CsvForm } from '#broker/data'
+import type { ByteForm } from '#broker/data/serde'
 import { type Caveat } from '#contract/caveat'
 import { query, stream } from '#contract/define'
 import type {
@@ -23,8 +23,8 @@ import type {
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { Allowance } from '#contract/types/write-plan'
 import type { SqlSpan } from '#logic/sql/sql-text'
-import type { ClusterAddress } from '../cluster/view/cluster-access.ts'
-import type { ProduceTarget } from '../write/produce-target.ts'
+import type { ClusterAddress } from '../cluster/index.ts'
+import type { ProduceTarget } from '../write/index.ts'
 import type { ParsedStatement, ScanRequirements } from './statements/parse-statement.ts'
 
 export interface SqlLimits {

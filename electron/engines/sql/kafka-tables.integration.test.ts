@@ -1,8 +1,8 @@
 /** A `kafka.*` table reads only what a statement needs. Its answers must equal those of a full read, and KafkaJS's. */
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import type { RunningCluster } from '#broker/launch'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'

@@ -1,7 +1,7 @@
 /** Runs each statement with and without masking. The masked result is equal, apart from placeholders, or it is refused. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { toAssistantId } from '#contract/values'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'

@@ -1,15 +1,17 @@
 /** Encodes the text of a result cell or row as a key or value of the target topic. */
-import { unreachable } from '#broker/base/assert'
-import { isInternalFormat } from '#broker/data/serde/formats/internal-records'
+import { unreachable } from '#broker/base'
+import { isInternalFormat } from '#broker/data/serde'
 import { AppError } from '#contract/errors'
 import type { PartEncoding } from '#contract/kafka/producing'
-import { decodeAs, isUtf8 } from '../decode/payload-format.ts'
-import type { SchemaDecoders } from '../decode/schema-decoders.ts'
-import type { PayloadPart } from '../decode/schema-payload.ts'
-import { checkWriteRules } from '../write/check-write-rules.ts'
-import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../write/encode-text.ts'
-import { openTypes } from '../write/payload-encoder.ts'
-import type { TopicFitter } from '../write/topic-fitter.ts'
+import { decodeAs, isUtf8, type PayloadPart, type SchemaDecoders } from '../decode/index.ts'
+import {
+  checkWriteRules,
+  type EncodingProblem,
+  openTypes,
+  type TextEncoding,
+  type TopicFitter,
+  tryEncodeText,
+} from '../write/index.ts'
 
 /** Maximum number of NULL fields that are left out of one payload, one at a time. */
 const MAX_OMITTED_FIELDS = 200

@@ -1,8 +1,8 @@
 /** A statement over topics in any form gives what plain DuckDB gives on flat tables with the same rows. */
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import type { RunningCluster } from '#broker/launch'
 import { listSeeds, pickSeed } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { drawQuery } from '../../testing/sql-cases/draw-query.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type RunningCluster } from '#broker'
+import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { listMessages } from '#contract/caveat'
 import type { SqlProduceOptions } from '#contract/kafka/sql'

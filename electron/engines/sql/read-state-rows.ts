@@ -1,21 +1,23 @@
 /** Reads the rows of the large `kafka.*` tables with Kafka's batched requests, and only the facts that a statement uses. */
 
-import type { KafkaError } from '#broker'
-import { int64ToJson } from '#broker/base/int64'
-import { partitionKey } from '#broker/base/partition-key'
-import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { int64ToJson, partitionKey } from '#broker/base'
+import { type KafkaError, LATEST_TIMESTAMP } from '#broker/protocol'
 import { toFailureCaveat } from '#contract/caveat'
 import {
   COORDINATOR_TIMEOUT_MS,
   computeLag,
+  describeHiddenSizes,
+  describeUnreadPartitions,
+  formatItemError,
+  listUncommitted,
   readGroupsWithOffsets,
-} from '../cluster/offsets/group-offsets.ts'
-import { readOffsets, readRangesWith, STATS_TIMEOUT_MS } from '../cluster/offsets/read-offsets.ts'
-import { listUncommitted, readTopicsOf } from '../cluster/offsets/uncommitted.ts'
-import { formatItemError } from '../cluster/view/cluster-access.ts'
-import { toConfigEntries } from '../cluster/view/config-entries.ts'
-import { withFollowers } from '../cluster/view/followers.ts'
-import { describeHiddenSizes, describeUnreadPartitions } from '../cluster/view/result-caveats.ts'
+  readOffsets,
+  readRangesWith,
+  readTopicsOf,
+  STATS_TIMEOUT_MS,
+  toConfigEntries,
+  withFollowers,
+} from '../cluster/index.ts'
 import type { Rows, TableContext } from './table-context.ts'
 
 /** An object that was deleted after the listing is not missing. */

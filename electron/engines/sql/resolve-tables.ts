@@ -2,7 +2,7 @@
 
 import fs from 'node:fs/promises'
 import path from 'node:path'
-import type { TopicMetadata } from '#broker'
+import type { TopicMetadata } from '#broker/client'
 import type { Caveat } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { ConnectionId, fromAssistantId } from '#contract/values'

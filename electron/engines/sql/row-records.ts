@@ -1,19 +1,15 @@
 /** Converts result rows to records. This reverses the way in which a topic becomes a table. */
 
 import { isUtf8 } from 'node:buffer'
-import type { ProducerRecord } from '#broker'
-import { parseJsonNode } from '#broker/data/json/json-node'
-import { jsonStringsOr } from '#broker/data/paths/json-tokens'
-import { quoteValue } from '#broker/data/text/quoted-text'
-import { parseIsoTimeMs } from '#broker/data/time/record-time'
-import type { RecordHeader } from '#broker/protocol/record'
+import type { ProducerRecord } from '#broker/client'
+import { jsonStringsOr, parseIsoTimeMs, parseJsonNode, quoteValue } from '#broker/data'
+import type { RecordHeader } from '#broker/protocol'
 import type { Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { SqlColumn, SqlProduceOptions, SqlRow } from '#contract/kafka/sql'
 import { readInteger } from '#logic/records/hex-text'
 import { classifySqlType, formatRowAsJson } from '#logic/sql/sql-text'
-import type { PlacedRecord } from '../write/keys/key-follower.ts'
-import type { TopicFitter } from '../write/topic-fitter.ts'
+import type { PlacedRecord, TopicFitter } from '../write/index.ts'
 import type { PartEncoder } from './part-encoder.ts'
 
 /** The columns that describe a record. A join repeats them with a suffix. */

@@ -1,13 +1,12 @@
 /** Builds the error messages for invalid SQL statements. */
 
 import { z } from 'zod'
-import { describeError } from '#broker/base/logger'
-import { findNearestName } from '#broker/data/text/nearest-name'
-import { asSentence } from '#broker/data/text/sentence'
+import { describeError } from '#broker/base'
+import { asSentence, findNearestName } from '#broker/data'
 import { type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, tokenizeSql } from '#logic/sql/sql-text'
-import { toAppError } from '../cluster/view/cluster-access.ts'
+import { toAppError } from '../cluster/index.ts'
 import { byteToCharOffset, type EditedText } from './statements/edited-text.ts'
 import type { SyntaxNode } from './statements/syntax-tree.ts'
 

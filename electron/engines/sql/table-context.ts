@@ -4,7 +4,7 @@ import type { AppServices } from '#contract'
 import type { Caveat } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterView } from '../cluster/view/cluster-view.ts'
+import type { ClusterView } from '../cluster/index.ts'
 import type { NAME_COLUMNS, ScanRequirements } from './statements/parse-statement.ts'
 
 export type NameColumn = (typeof NAME_COLUMNS)[number]

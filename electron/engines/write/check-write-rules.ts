@@ -1,5 +1,5 @@
-import { findRuleRefusal, listWriteRules } from '#broker/client/registry/write-rules'
-import type { SchemaText } from '#broker/data/serde/schema-codec'
+import { findRuleRefusal, listWriteRules } from '#broker/client'
+import type { SchemaText } from '#broker/data/serde'
 import { refusal } from '#contract/errors'
 
 /** @throws AppError with code `refused`, which has the choice `ignoreRule` for each rule that Loupe does not execute. */

@@ -1,4 +1,4 @@
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import { AppError } from '#contract/errors'
 
 /** Returns the type of a topic that the user has named, or else all. @throws AppError with code `not-found`. */

@@ -1,7 +1,7 @@
 /** Says what a `WritePlan` adds to the records that a user has typed. */
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { PartPlan, SpringType, WritePlan } from '#contract/types/write-plan'
-import type { PayloadPart } from '../decode/schema-payload.ts'
+import type { PayloadPart } from '../decode/index.ts'
 import { describePlacement } from './keys/key-placer.ts'
 import { SPRING_HEADERS } from './required-headers.ts'
 

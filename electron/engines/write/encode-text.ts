@@ -3,17 +3,20 @@
  * a copy, and the rows of a query.
  */
 
-import { keepLayout } from '#broker/data/json/keep-layout'
-import { PayloadError } from '#broker/data/payload-error'
-import { isWindowFormat } from '#broker/data/serde/formats/windowed-key'
-import { keepByteKinds } from '#broker/data/serde/inner-bytes'
-import { type Envelope, rewriteEnvelope, writeEnvelope } from '#broker/data/serde/model/write-envelope'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { InvalidSchemaError } from '#broker/data/serde/schema-source'
-import { readSchemaFrame, withSchemaFrame } from '#broker/protocol/schema-frame'
-import { TimeLimitError, TimeLimiter } from '#broker/system/threads/time-limit'
+import { keepLayout, PayloadError } from '#broker/data'
+import {
+  type Envelope,
+  InvalidSchemaError,
+  isWindowFormat,
+  keepByteKinds,
+  rewriteEnvelope,
+  type SchemaCodec,
+  writeEnvelope,
+} from '#broker/data/serde'
+import { readSchemaFrame, withSchemaFrame } from '#broker/protocol'
+import { TimeLimitError, TimeLimiter } from '#broker/system'
 import type { DecodedFormat } from '#contract/types/payload-formats'
-import { encodeAs } from '../decode/payload-format.ts'
+import { encodeAs } from '../decode/index.ts'
 
 /** Time limit for the validation of one payload. */
 const VALIDATION_TIMEOUT_MS = 2_000

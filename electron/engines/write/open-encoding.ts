@@ -1,12 +1,10 @@
 /** Opens the codec with which a writer encodes text. */
-import { withConditions } from '#broker/client/registry/write-rules'
-import { PayloadError } from '#broker/data/payload-error'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { InvalidSchemaError } from '#broker/data/serde/schema-source'
+import { withConditions } from '#broker/client'
+import { PayloadError } from '#broker/data'
+import { InvalidSchemaError, type SchemaCodec } from '#broker/data/serde'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema } from '#contract/kafka/producing'
-import { openOwnCodec } from '../decode/payload-format.ts'
-import type { SchemaDecoders } from '../decode/schema-decoders.ts'
+import { openOwnCodec, type SchemaDecoders } from '../decode/index.ts'
 
 /**
  * The codec evaluates the conditions of the schema. `id` is null if the payload needs no frame of Confluent.

@@ -1,12 +1,10 @@
 /** Encodes the payloads from the UI as bytes. */
 
-import { jsonPathAtRange, parseJsonNode } from '#broker/data/json/json-node'
-import { keepLayout } from '#broker/data/json/keep-layout'
-import { PayloadError } from '#broker/data/payload-error'
-import { hasNumericDecimals } from '#broker/data/serde/model/write-envelope'
+import { jsonPathAtRange, keepLayout, PayloadError, parseJsonNode } from '#broker/data'
+import { hasNumericDecimals } from '#broker/data/serde'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema, PayloadInput } from '#contract/kafka/producing'
-import type { SchemaDecoders } from '../decode/schema-decoders.ts'
+import type { SchemaDecoders } from '../decode/index.ts'
 import { checkWriteRules } from './check-write-rules.ts'
 import { type EncodingProblem, type TextEncoding, tryEncodeText } from './encode-text.ts'
 import { openEncoding } from './open-encoding.ts'

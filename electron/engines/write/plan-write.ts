@@ -3,14 +3,13 @@
  * Java's binary integers, Connect's envelope, and the headers of Spring and CloudEvents. Without evidence, nothing is added.
  */
 
-import type { KafkaClient } from '#broker'
-import { findEnvelope } from '#broker/data/paths/wrappers'
-import { hasNumericDecimals } from '#broker/data/serde/model/write-envelope'
-import { isJson, readText } from '#broker/data/serde/text-decoder'
-import { readSchemaFrame } from '#broker/protocol/schema-frame'
+import type { KafkaClient } from '#broker/client'
+import { findEnvelope } from '#broker/data'
+import { hasNumericDecimals, isJson, readText } from '#broker/data/serde'
+import { readSchemaFrame } from '#broker/protocol'
 import type { PartPlan, TopicConfigs, WritePlan } from '#contract/types/write-plan'
 import { readInteger } from '#logic/records/hex-text'
-import type { PayloadPart } from '../decode/schema-payload.ts'
+import type { PayloadPart } from '../decode/index.ts'
 import { planPlacement } from './keys/key-placer.ts'
 import { isBinaryEvent, planSpringTypes } from './required-headers.ts'
 import { RULE_CONFIGS } from './topic-rules.ts'

@@ -1,5 +1,5 @@
 /** Loupe prints the times and decimals in Connect's envelope in a readable form. JsonConverter would read such a time as 0. */
-import { findEnvelope } from '#broker/data/paths/wrappers'
+import { findEnvelope } from '#broker/data'
 import { type EncodingProblem, tryEncodeText } from './encode-text.ts'
 
 const READABLE_TYPE = /"(?:io\.debezium\.time|org\.apache\.kafka\.connect\.data)\.(?:Date|\w{0,5}Time)/

@@ -1,14 +1,16 @@
 /** Finds the formats and schemas of sampled keys or values, with the decoder that the table uses. */
-import { PayloadError } from '#broker/data/payload-error'
-import type { SchemaType } from '#broker/data/serde/schema-source'
-import { readText } from '#broker/data/serde/text-decoder'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { PayloadError } from '#broker/data'
+import { readText, type SchemaType } from '#broker/data/serde'
+import type { SchemaIdOrGuid } from '#broker/protocol'
 import type { FormatName } from '#contract/types/payload-formats'
-import { RecordDecoder } from '../decode/record-decoder.ts'
-import type { SchemaDecoders } from '../decode/schema-decoders.ts'
-import type { DecodedPayload, PayloadPart } from '../decode/schema-payload.ts'
-import { SchemaPreloader } from '../decode/schema-preloader.ts'
-import { forOneRead } from '../decode/waiting-schemas.ts'
+import {
+  type DecodedPayload,
+  forOneRead,
+  type PayloadPart,
+  RecordDecoder,
+  type SchemaDecoders,
+  SchemaPreloader,
+} from '../decode/index.ts'
 import type { TopicSample } from './topic-sample.ts'
 
 /** Number of newest payloads that show the format of a topic. */

@@ -1,10 +1,9 @@
 /** The headers without which the consumers of a topic reject a record: Spring's class names, and the attributes of CloudEvents. */
 
-import { findJsonRoot, listJsonChildren } from '#broker/data/paths/json-outline'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { formatNames } from '#broker/data/text/format-names'
+import { findJsonRoot, formatNames, listJsonChildren } from '#broker/data'
+import { isJson } from '#broker/data/serde'
 import type { PartPlan, SpringType } from '#contract/types/write-plan'
-import type { PayloadPart } from '../decode/schema-payload.ts'
+import type { PayloadPart } from '../decode/index.ts'
 import type { SampledRecord } from './topic-sample.ts'
 
 /**

@@ -4,16 +4,15 @@
  * partition that the user has chosen stays.
  */
 
-import { systemRuntime } from '#broker'
-import { findEnvelope } from '#broker/data/paths/wrappers'
-import { readText } from '#broker/data/serde/text-decoder'
-import { MASK } from '#broker/data/text/mask'
-import type { RecordHeader } from '#broker/protocol/record'
+import { findEnvelope, MASK } from '#broker/data'
+import { readText } from '#broker/data/serde'
+import type { RecordHeader } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import type { Caveat } from '#contract/caveat'
 import { AppError, type Choice, refusal } from '#contract/errors'
 import type { PayloadInput } from '#contract/kafka/producing'
 import { type Allowance, allowChoice, type WritePlan } from '#contract/types/write-plan'
-import type { PayloadPart } from '../decode/schema-payload.ts'
+import type { PayloadPart } from '../decode/index.ts'
 import {
   BLIND,
   describeEncodingGuess,

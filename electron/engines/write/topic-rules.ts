@@ -1,8 +1,7 @@
 /** What the configs of a topic do to a record: whether the broker accepts it, and whether retention keeps it. */
 
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { readRetention, toLimit } from '#broker/model/topic-retention'
+import { formatBytes, formatDuration } from '#broker/data'
+import { readRetention, toLimit } from '#broker/model'
 import { type Choice, refusal } from '#contract/errors'
 import { type Allowance, allowChoice, type TopicConfigs } from '#contract/types/write-plan'
 

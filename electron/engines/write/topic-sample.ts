@@ -1,18 +1,12 @@
 /** Reads the newest records of a topic as bytes, to learn how its producers write. They never leave the service. */
 
-import {
-  type KafkaClient,
-  KafkaError,
-  planRanges,
-  pollRanges,
-  systemRuntime,
-  type TopicMetadata,
-} from '#broker'
-import { KIB } from '#broker/base/units'
-import { RecordView } from '#broker/protocol/record'
+import { KIB } from '#broker/base'
+import { type KafkaClient, planRanges, pollRanges, type TopicMetadata } from '#broker/client'
+import { KafkaError, RecordView } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { TopicConfigs } from '#contract/types/write-plan'
-import { toOperations } from '../cluster/rights/rights.ts'
+import { toOperations } from '../cluster/index.ts'
 
 /** Timeout for a whole produce call. */
 export const PRODUCE_TIMEOUT_MS = 15_000

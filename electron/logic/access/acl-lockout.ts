@@ -2,7 +2,7 @@
  * Finds the changes of ACLs that lock somebody out: a denial for all users, and the loss of the right to change ACLs.
  * With `allow.everyone.if.no.acl.found`, the first ACL of a resource does so too, and deleting the last lets everyone in.
  */
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import { ACL_WILDCARD, type Acl, aclKey, type ListedAcls, resourceText } from '#contract/kafka/acls'
 
 const SETTING = 'allow.everyone.if.no.acl.found'

@@ -1,5 +1,5 @@
 /** Finds ACLs that Kafka stores without an error, but that do not match what their author meant. */
-import { isHostRange } from '#broker/model/host-ranges'
+import { isHostRange } from '#broker/model'
 import { ACL_WILDCARD, type Acl, CLUSTER_RESOURCE_NAME } from '#contract/kafka/acls'
 import { TopicName } from '#contract/values'
 

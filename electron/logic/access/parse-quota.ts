@@ -1,4 +1,4 @@
-import { type Reading, readNumber, readSize } from '#broker/data/text/read-amount'
+import { type Reading, readNumber, readSize } from '#broker/data'
 import type { QuotaName } from '#contract/kafka/quotas'
 
 /** Parses a limit such as `5 MiB/s`. The value of an empty text is null. */

@@ -1,4 +1,4 @@
-import type { Auditor } from '#broker/model/applications/audit'
+import type { Auditor } from '#broker/model'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { SqlProgress } from '#contract/kafka/sql'

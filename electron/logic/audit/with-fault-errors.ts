@@ -1,4 +1,4 @@
-import { FaultError } from '#broker/model/applications/fault'
+import { FaultError } from '#broker/model'
 import { AppError } from '#contract/errors'
 
 /** Converts a `FaultError` to `AppError`. Other errors are rethrown. */

@@ -1,7 +1,12 @@
 /** Formats and parses config values with units. */
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { type Reading, readDuration, readSize, readWholeNumber } from '#broker/data/text/read-amount'
+import {
+  formatBytes,
+  formatDuration,
+  type Reading,
+  readDuration,
+  readSize,
+  readWholeNumber,
+} from '#broker/data'
 
 /**
  * Java's `Long.MAX_VALUE`. Configs such as `flush.ms` use it for "never". It is a string because a JavaScript number

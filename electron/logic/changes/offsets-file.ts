@@ -1,6 +1,6 @@
 /** Reads offsets from a file: a table with topic, partition and offset, perhaps of several groups, or JSON. */
 import { z } from 'zod'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/kafka/offsets'
 import { TopicName } from '#contract/values'

@@ -1,5 +1,5 @@
 /** Reads the SASL login of pasted settings: the JAAS options, and the OAuth settings, which depend on each other. */
-import { readExtensions, readOauthSettings } from '#broker/model/oauth-settings'
+import { readExtensions, readOauthSettings } from '#broker/model'
 import type { SaslMechanism } from '#contract/app/connections'
 import { type ConfigEntries, UNRESOLVED } from './config-entries.ts'
 import { readJaasOptions } from './read-jaas.ts'

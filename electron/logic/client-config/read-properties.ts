@@ -1,6 +1,6 @@
 /** Reads text with one `name=value` in each line: Java properties, librdkafka and INI files, `.env` files and exports. */
 
-import { parseProperties } from '#broker/data/text/java-properties'
+import { parseProperties } from '#broker/data'
 import {
   applyProfiles,
   type ConfigEntries,

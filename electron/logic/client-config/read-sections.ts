@@ -3,7 +3,7 @@
  * JSON, source code, or a command.
  */
 
-import { tryParseJson } from '#broker/base/objects'
+import { tryParseJson } from '#broker/base'
 import { type ConfigEntries, type ConfigSection, normalizeName, UNRESOLVED } from './config-entries.ts'
 import { QUOTED, resolveSpringVariables, unquoteCodeString } from './escapes.ts'
 import { readProperties } from './read-properties.ts'

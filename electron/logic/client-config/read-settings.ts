@@ -1,6 +1,6 @@
 /** Extracts connection settings from a Kafka client configuration that the user has pasted. */
 
-import { isStackOverflow } from '#broker/base/is-stack-overflow'
+import { isStackOverflow } from '#broker/base'
 import { SecurityProtocol } from '#contract/app/connections'
 import type { SuppliedSetting } from '#contract/types/connection-checks'
 import { markForAcceptance } from '../connections/local-actions.ts'

@@ -1,6 +1,6 @@
 /** Reads YAML and JSON, and flattens nested keys. */
 import { type Document, isCollection, parseAllDocuments, visit } from 'yaml'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf } from '#broker/base'
 import { lineNumberAt } from '../files/text-file.ts'
 import {
   applyProfiles,

@@ -1,5 +1,5 @@
 /** Maps the settings of Kafka clients to the fields of a connection. */
-import { splitUrls } from '#broker/model/split-urls'
+import { splitUrls } from '#broker/model'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,

@@ -1,5 +1,5 @@
 /** Finds the passwords in the config of a connector. */
-import { isSecretSetting, replaceSecretParts } from '#broker/data/text/config-secrets'
+import { isSecretSetting, replaceSecretParts } from '#broker/data'
 
 type Config = Readonly<Record<string, string>>
 

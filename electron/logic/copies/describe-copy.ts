@@ -1,6 +1,6 @@
 /** The sentences about an exact copy that the app, the command and its job share. */
 
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { CopyPlace, CopySummary, MaskedFields, MaskingReport } from '#contract/kafka/exact-copy'
 
 /** What each masked copy contains as it is. */

@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { MaskingRules } from '#contract/app/settings'
 import { isDefaultMasking } from '#contract/types/default-masking'
 

@@ -3,9 +3,7 @@
  * an area code, and `3/4/2024` has two meanings. So each function judges a whole column.
  */
 
-import { TYPED_NUMBERS } from '#broker/data/text/typed-number'
-import { parseRecordTime } from '#broker/data/time/record-time'
-import { findDayOrder, toIsoForm } from '#broker/data/time/time-forms'
+import { findDayOrder, parseRecordTime, TYPED_NUMBERS, toIsoForm } from '#broker/data'
 
 /** How the cells of a column are written. */
 export interface Spelling {

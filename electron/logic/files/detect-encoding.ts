@@ -1,6 +1,6 @@
 /** Decodes a file. `chardet` recognizes UTF-16, but often takes one code page for another (ADR 39), so Loupe asks for those. */
 import { analyse } from 'chardet'
-import { ENCODING_LABELS, ENCODINGS, type Encoding } from '#broker/data/text/text-encoding'
+import { ENCODING_LABELS, ENCODINGS, type Encoding } from '#broker/data'
 import { refusal } from '#contract/errors'
 
 const SAMPLE_BYTES = 16_000

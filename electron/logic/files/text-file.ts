@@ -1,6 +1,5 @@
 /** Decodes the text files that users bring. Every place that opens such a file uses `decodeTextFile`. */
-import { findJsonError } from '#broker/data/json/json-node'
-import type { Encoding } from '#broker/data/text/text-encoding'
+import { type Encoding, findJsonError } from '#broker/data'
 import { AppError, listChoices } from '#contract/errors'
 import { describeNonText, detectEncoding } from './detect-encoding.ts'
 

@@ -6,7 +6,7 @@
  * `csv-parse` takes ten times as long.
  */
 
-import { restoreCsvText } from '#broker/data/text/csv-text'
+import { restoreCsvText } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { unwrapText } from './text-file.ts'
 

@@ -3,8 +3,8 @@
  * text.
  */
 
-import { comparePrimitives } from '#broker/base/compare'
-import { splitNumber } from '#broker/data/text/split-number'
+import { comparePrimitives } from '#broker/base'
+import { splitNumber } from '#broker/data'
 
 /** Matches a whole text that is a JSON number. */
 export const JSON_NUMBER_PATTERN = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/

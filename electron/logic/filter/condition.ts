@@ -7,15 +7,9 @@
  * staff-40`, `~ staff-\d+`.
  */
 
-import { ANY_CHILD } from '#broker/data/paths/value-view'
+import { ANY_CHILD } from '#broker/data'
 import { type Comparison, type Condition, MAX_VALUE_LENGTH } from '#contract/types/condition'
-import {
-  createSearchFilter,
-  FilterOperator,
-  FilterTarget,
-  MAX_FILTER_ALTERNATIVES,
-  type RecordFilter,
-} from '#contract/types/record-filter'
+import { createSearchFilter, FilterTarget, type RecordFilter } from '#contract/types/record-filter'
 import { JSON_NUMBER_PATTERN, listNumbers } from './compare-values.ts'
 import { type ComparedTimeContext, findStartText, isWholeDay, parseComparedTime } from './compared-time.ts'
 import { ORDERING_OPERATORS } from './field-path.ts'

@@ -1,7 +1,6 @@
 /** Compares the values at the path of a filter condition. The back end and the UI use the same rules. */
 
-import { MAX_UNNAMED_STEPS, type PathOptions, ValueView } from '#broker/data/paths/value-view'
-import { isTimeArray } from '#broker/data/time/time-forms'
+import { isTimeArray, MAX_UNNAMED_STEPS, type PathOptions, ValueView } from '#broker/data'
 import type { FilterOperator, RecordFilter } from '#contract/types/record-filter'
 import { JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { compileTextPredicate, type TextComparison } from './text-predicate.ts'

@@ -3,10 +3,8 @@
  * 8601, epoch milliseconds, and the forms of logs (`time-forms.ts`).
  */
 
-import { DAY_MS, SECOND_MS } from '#broker/base/units'
-import { readDuration } from '#broker/data/text/read-amount'
-import { NANOS_PER_MS, parseRecordTime } from '#broker/data/time/record-time'
-import { openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
+import { DAY_MS, SECOND_MS } from '#broker/base'
+import { NANOS_PER_MS, openDisplayZone, parseRecordTime, readDuration, toInstantMs } from '#broker/data'
 import type { Settings } from '#contract/app/settings'
 import type { Int64 } from '#contract/values'
 

@@ -2,7 +2,7 @@
  * A time with a date is stored with its offset from UTC, so that it stays the same instant in another time zone. Times
  * such as `yesterday` and `2 h ago` stay relative.
  */
-import { openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
+import { openDisplayZone, toInstantMs } from '#broker/data'
 import type { Comparison, Condition, Range } from '#contract/types/condition'
 import { comparesTimes } from './condition.ts'
 

@@ -1,4 +1,4 @@
-import { parseDurationValue, parseRecordDuration, SECONDS_PATTERN } from '#broker/data/time/parse-duration'
+import { parseDurationValue, parseRecordDuration, SECONDS_PATTERN } from '#broker/data'
 import { AppError } from '#contract/errors'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { listByteTexts, listEqualByteTexts } from '../records/hex-text.ts'

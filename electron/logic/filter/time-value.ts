@@ -1,9 +1,16 @@
 /** Reads the times in records and in conditions, so that a condition compares instants and not their texts. */
-import { DAY_MS } from '#broker/base/units'
-import { parseDurationValue } from '#broker/data/time/parse-duration'
-import { fractionNanos, NANOS_PER_MS, parseEpoch, parseRecordTime } from '#broker/data/time/record-time'
-import { findDayOrder, toIsoForm } from '#broker/data/time/time-forms'
-import { openDisplayZone, toInstantMs } from '#broker/data/time/zone-offset'
+import { DAY_MS } from '#broker/base'
+import {
+  findDayOrder,
+  fractionNanos,
+  NANOS_PER_MS,
+  openDisplayZone,
+  parseDurationValue,
+  parseEpoch,
+  parseRecordTime,
+  toInstantMs,
+  toIsoForm,
+} from '#broker/data'
 import type { RecordPlace } from '#contract/kafka/messages'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { compareValues } from './compare-values.ts'

@@ -1,6 +1,6 @@
 /** The file in which a team accepts findings about its clients, each with a reason. */
 import { z } from 'zod'
-import { FINDING_KINDS } from '#broker/model/applications/application'
+import { FINDING_KINDS } from '#broker/model'
 import { AppError } from '#contract/errors'
 import { parseJsonFile } from '../files/text-file.ts'
 

@@ -1,9 +1,6 @@
 /** Decides which problems of a cluster need attention. */
 
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatNames } from '#broker/data/text/format-names'
-import { formatInteger, formatPercent, plural } from '#broker/data/text/format-number'
+import { formatBytes, formatDuration, formatInteger, formatNames, formatPercent, plural } from '#broker/data'
 import { approximate, type Caveat } from '#contract/caveat'
 import { formatFigure, numberOf } from '#contract/figure'
 import type { Broker, ClusterSummary } from '#contract/kafka/brokers'

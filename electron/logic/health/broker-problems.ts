@@ -1,6 +1,5 @@
 /** The problems of brokers that the cluster reports as up. Every page, the command and MCP describe them with these words. */
-import { formatNames } from '#broker/data/text/format-names'
-import { plural } from '#broker/data/text/format-number'
+import { formatNames, plural } from '#broker/data'
 import type { Broker, SilentBroker } from '#contract/kafka/brokers'
 import type { AttentionItem } from '#contract/kafka/health'
 import { capitalize } from './forecast-text.ts'

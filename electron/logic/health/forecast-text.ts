@@ -1,7 +1,6 @@
 /** Words for the lag forecast of the back end. They are empty if the trend is unclear. */
 
-import { formatRate } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration, formatRate } from '#broker/data'
 import type { Figure } from '#contract/figure'
 import type { LagForecast } from '#contract/kafka/history'
 

@@ -1,6 +1,6 @@
 /** The lag of a group, from that of its partitions. The back end and the UI share these sums. */
 
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { type Figure, maxFigures, sumKnown, unknownFigure, withDoubt } from '#contract/figure'
 import type { GroupPartition } from '#contract/kafka/groups'
 

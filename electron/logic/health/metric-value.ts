@@ -1,7 +1,4 @@
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatCompact, formatInteger } from '#broker/data/text/format-number'
-import { readSize } from '#broker/data/text/read-amount'
+import { formatBytes, formatCompact, formatDuration, formatInteger, readSize } from '#broker/data'
 import type { MetricUnit } from '#contract/types/metric-catalog'
 
 /** From this many seconds on, a time is given in minutes, hours or days. */

@@ -1,6 +1,6 @@
 /** The one judgement of a connector, a mirror and a query, for their pages, the map and the health check. */
 
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { listMessages } from '#contract/caveat'
 import type { Connector, ConnectorTask } from '#contract/kafka/connect'
 import type { FlowProblem } from '#contract/kafka/flow'

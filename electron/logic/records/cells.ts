@@ -1,8 +1,6 @@
 /** Reads the cells of the records table from a record. The UI and `loupe consume --view` share this. */
 
-import { removeByteMarks } from '#broker/data/paths/byte-marks'
-import type { JsonChild, JsonType } from '#broker/data/paths/json-outline'
-import { ValueView } from '#broker/data/paths/value-view'
+import { type JsonChild, type JsonType, removeByteMarks, ValueView } from '#broker/data'
 import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import { pathText } from '../filter/condition.ts'
 

@@ -1,4 +1,4 @@
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import type { SendBackPlan } from '#contract/kafka/recovery'
 
 const MAX_NAMED_TOPICS = 10

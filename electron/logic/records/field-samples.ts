@@ -4,14 +4,18 @@
  */
 
 import {
+  ANY_CHILD,
   findJsonRoot,
+  findNearestName,
+  findUnionValue,
+  findWrappedPath,
+  isIndex,
   type JsonSpan,
   listJsonChildren,
+  openEnvelope,
+  readEmbeddedJson,
   readJsonScalar,
-} from '#broker/data/paths/json-outline'
-import { ANY_CHILD, isIndex } from '#broker/data/paths/value-view'
-import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from '#broker/data/paths/wrappers'
-import { findNearestName } from '#broker/data/text/nearest-name'
+} from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
 
 /** A field of the sampled records. */

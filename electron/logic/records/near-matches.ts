@@ -1,7 +1,6 @@
 /** After a search without a match, looks for the records that the user probably meant. */
 
-import { ANY_CHILD } from '#broker/data/paths/value-view'
-import { OPERATIONS, openEnvelope } from '#broker/data/paths/wrappers'
+import { ANY_CHILD, OPERATIONS, openEnvelope } from '#broker/data'
 import type { CallOptions } from '#contract/define'
 import type { RecordPreview, ScanEvent, ScanInput, TopicsScan } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'

@@ -3,8 +3,7 @@
  * `group order-fulfilment`.
  */
 
-import { plural } from '#broker/data/text/format-number'
-import { readWholeNumber } from '#broker/data/text/read-amount'
+import { plural, readWholeNumber } from '#broker/data'
 import type { ScanEnd, ScanRange, SeekPosition } from '#contract/kafka/messages'
 import { type Range, WHOLE_LOG } from '#contract/types/condition'
 import type { Int64 } from '#contract/values'

@@ -1,6 +1,6 @@
 /** Converts records to JSON and CSV, for the clipboard and for exports. */
 
-import { type CsvForm, formatCsvText } from '#broker/data/text/csv-text'
+import { type CsvForm, formatCsvText } from '#broker/data'
 import type { PayloadKind, RecordPreview } from '#contract/kafka/messages'
 import { JSON_NUMBER_PATTERN } from '../filter/compare-values.ts'
 import { readHeaderNumber } from './header-number.ts'

@@ -1,9 +1,12 @@
 /** Sorts records by a column. Numbers and times keep all their digits. */
 
-import { findJsonRoot, listJsonChildren } from '#broker/data/paths/json-outline'
-import { parseRecordDuration } from '#broker/data/time/parse-duration'
-import { parseRecordTime } from '#broker/data/time/record-time'
-import { isTimeArray } from '#broker/data/time/time-forms'
+import {
+  findJsonRoot,
+  isTimeArray,
+  listJsonChildren,
+  parseRecordDuration,
+  parseRecordTime,
+} from '#broker/data'
 import type { RecordSort } from '#contract/app/views'
 import { compareValues, JSON_NUMBER_PATTERN } from '../filter/compare-values.ts'
 import { type Cell, type CellRecord, compileCellReader } from './cells.ts'

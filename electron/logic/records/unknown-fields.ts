@@ -1,6 +1,6 @@
 /** Finds the fields of a filter that no record has. A typing error would otherwise look like a valid answer. */
 
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { advice, type Caveat } from '#contract/caveat'
 import type { CallOptions } from '#contract/define'
 import type { RecordPreview, ScanInput, TopicsScan } from '#contract/kafka/messages'

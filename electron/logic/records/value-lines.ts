@@ -1,4 +1,4 @@
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
 import type { LinesEvent, WholeRecord } from '#contract/kafka/messages'
 import { LINE_FEED } from './line-bytes.ts'
 

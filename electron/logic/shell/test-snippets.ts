@@ -1,4 +1,4 @@
-import type { AuditRule } from '#broker/model/applications/audit'
+import type { AuditRule } from '#broker/model'
 import { formatShellCommand } from './shell-command.ts'
 
 /** A rule can miss. A one-time fault fails at once instead. */

@@ -1,7 +1,6 @@
 /** Tokenizes and quotes SQL text, and formats result values. The UI and the services share these functions. */
 
-import { jsonStringsOr } from '#broker/data/paths/json-tokens'
-import { type CsvForm, formatCsvText } from '#broker/data/text/csv-text'
+import { type CsvForm, formatCsvText, jsonStringsOr } from '#broker/data'
 import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 
 /** A part of an SQL text and its position. `start` is inclusive and `end` is exclusive. */

@@ -1,21 +1,21 @@
 /** The `access` service: the rights of a connection's login, from what the brokers report (KIP-430). */
 
-import type { KafkaError } from '#broker'
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
+import type { KafkaError } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { incomplete } from '#contract/caveat'
 import type { AccessReport } from '#contract/kafka/access'
 import { AclOperation } from '#contract/kafka/acls'
-import { findMissingPermissions } from '../../engines/cluster/rights/missing-permissions.ts'
-import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
-import { toOperations } from '../../engines/cluster/rights/rights.ts'
 import {
   type ClusterAccess,
   type ClusterAddress,
+  type ClusterView,
+  describeSilentCoordinators,
+  findMissingPermissions,
+  isRefusal,
+  toOperations,
   withAppErrors,
-} from '../../engines/cluster/view/cluster-access.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { describeSilentCoordinators } from '../../engines/cluster/view/result-caveats.ts'
+} from '../../engines/cluster/index.ts'
 import { groupByPrefix } from './group-by-prefix.ts'
 import { listLimits } from './list-limits.ts'
 

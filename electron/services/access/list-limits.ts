@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { type ListSubject, selectCaveats } from '#contract/caveat'
 import type { AccessLimit, AccessReport, Right } from '#contract/kafka/access'
 import { formatPattern } from '#logic/access/access-text'

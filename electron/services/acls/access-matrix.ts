@@ -1,5 +1,5 @@
 /** Uses the broker's `Authorizer` class to compute the permissions of several principals. */
-import { Authorizer } from '#broker/security/authorizer'
+import { Authorizer } from '#broker/security'
 import {
   ACL_WILDCARD,
   type ListedAcls,
@@ -8,7 +8,7 @@ import {
   OPERATIONS_BY_RESOURCE_TYPE,
   type OperationDecision,
 } from '#contract/kafka/acls'
-import { fromKafkaAcl, toKafkaAcl } from '../../engines/cluster/rights/acl-values.ts'
+import { fromKafkaAcl, toKafkaAcl } from '../../engines/cluster/index.ts'
 
 /** If the requested host is `*`, each host in the `ALLOW` ACLs of a principal and a resource is also checked. */
 export function computeAccessMatrix(

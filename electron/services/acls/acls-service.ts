@@ -1,13 +1,17 @@
 /** The `acls` service: lists the ACLs of a cluster, and checks permissions. */
 
-import { type KafkaClient, KafkaError } from '#broker'
+import type { KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { type Acl, type AclListing, aclKey, type ListedAcls } from '#contract/kafka/acls'
-import { fromKafkaAcl } from '../../engines/cluster/rights/acl-values.ts'
-import { readAuthorizerSettings } from '../../engines/cluster/rights/authorizer-settings.ts'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import {
+  type ClusterAccess,
+  fromKafkaAcl,
+  readAuthorizerSettings,
+  withAppErrors,
+} from '../../engines/cluster/index.ts'
 import { computeAccessMatrix } from './access-matrix.ts'
 import { decideAccess } from './decide-access.ts'
 

@@ -1,7 +1,7 @@
 /** Uses the broker's `Authorizer` class to decide whether a principal may perform an operation. */
-import { type AccessDecision, Authorizer } from '#broker/security/authorizer'
+import { type AccessDecision, Authorizer } from '#broker/security'
 import type { AccessCheckRequest, AccessCheckResult, Acl, ListedAcls } from '#contract/kafka/acls'
-import { fromKafkaAcl, toKafkaAcl } from '../../engines/cluster/rights/acl-values.ts'
+import { fromKafkaAcl, toKafkaAcl } from '../../engines/cluster/index.ts'
 
 /**
  * Checks one operation against the ACLs. Assumes Kafka's defaults if the cluster does not report `super.users` or

@@ -4,10 +4,8 @@ import { z } from 'zod'
 import type { ActivityEntry } from '#contract/app/activity'
 import { ClusterChange } from '#contract/kafka/changes'
 import { ConnectionId, Identity } from '#contract/values'
-import type { UnsettledEntry } from '../../engines/change/unsettled-log.ts'
-import type { NewActivityEntry } from '../../engines/cluster/view/cluster-access.ts'
-import { normalizeAll } from '../../engines/cluster/view/config-values.ts'
-import { StoredDoubt } from '../../engines/cluster/view/sent-request.ts'
+import type { UnsettledEntry } from '../../engines/change/index.ts'
+import { type NewActivityEntry, normalizeAll, StoredDoubt } from '../../engines/cluster/index.ts'
 import type { SqlRow } from '../../store/database.ts'
 
 /** Maximum length of the `before`, `after`, `error` and `command` fields of an entry. Longer text is truncated. */

@@ -1,9 +1,8 @@
 /** Finds the offsets that an audit covers. They come from the brokers, and not from the audit statement. */
 
-import { assert } from '#broker/base/assert'
-import { MINUTE_MS } from '#broker/base/units'
-import type { TopicPartition } from '#broker/client/library'
-import type { AuditOptions, AuditRole } from '#broker/model/applications/audit'
+import { assert, MINUTE_MS } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
+import type { AuditOptions, AuditRole } from '#broker/model'
 import { type LogReader, listPositions, type Offsets, offsetOf, toOffsets } from './read-logs.ts'
 
 /** The audit also reads this period before `sinceMs`, because the clocks of two producers differ. */

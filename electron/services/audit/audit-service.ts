@@ -1,9 +1,9 @@
 /** The `audit` service. The SQL engine reads, decodes and masks the records, and joins them in bounded memory. */
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import type { ConnectionId } from '#contract/values'
-import { type ClusterAccess, toAppError, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { type ClusterAccess, toAppError, withAppErrors } from '../../engines/cluster/index.ts'
 import type { AuditedCluster } from './audited-cluster.ts'
 import { learnFromTopics } from './learn-from-topics.ts'
 import { runAudit } from './run-audit.ts'

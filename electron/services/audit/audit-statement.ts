@@ -3,8 +3,8 @@
  * gets the first outputs. Each row of the result is a kind and a JSON object.
  */
 import { z } from 'zod'
-import { MASK } from '#broker/data/text/mask'
-import { AUDIT_OUTCOMES, type AuditRole } from '#broker/model/applications/audit'
+import { MASK } from '#broker/data'
+import { AUDIT_OUTCOMES, type AuditRole } from '#broker/model'
 import type { SqlRow } from '#contract/kafka/sql'
 import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { SINCE_MARGIN_MS } from './audit-ranges.ts'

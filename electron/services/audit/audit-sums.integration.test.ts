@@ -1,8 +1,8 @@
 /** The generator knows what it has put at each offset. The audit must say the same, with each pair of options and troubles. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { HOUR_MS } from '#broker/base/units'
+import type { RunningCluster } from '#broker/launch'
 import type { AuditOptions, OffsetPart } from '#broker/model/applications/audit'
 import { CASE_STEP, listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'

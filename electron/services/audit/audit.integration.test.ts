@@ -1,7 +1,7 @@
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import type { RunningCluster } from '#broker/launch'
 import type { AuditOptions, AuditReport } from '#broker/model/applications/audit'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'

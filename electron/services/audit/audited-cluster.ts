@@ -1,5 +1,5 @@
-import type { KafkaClient } from '#broker'
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import type { Caveat } from '#contract/caveat'
 import type { SqlProgress, SqlRow } from '#contract/kafka/sql'
 

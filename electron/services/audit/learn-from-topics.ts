@@ -1,8 +1,8 @@
 /** Reads the newest records of an application, and learns a rule from them. */
 
-import { delay } from '#broker/base/clock'
-import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
-import type { LearnedRule, LearnOptions } from '#broker/model/applications/audit'
+import { delay } from '#broker/base'
+import { type JsonNode, parseJsonNode } from '#broker/data'
+import type { LearnedRule, LearnOptions } from '#broker/model'
 import { classifySqlType, quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import type { AuditedCluster } from './audited-cluster.ts'
 import { type Fields, learnRule, MIN_LEARNED_RECORDS } from './learn-rule.ts'

@@ -3,9 +3,9 @@
  * if it explains every one of them, because a rule that is nearly right would invent losses.
  */
 
-import { countOf } from '#broker/base/count-of'
-import { MASK } from '#broker/data/text/mask'
-import type { AuditRule, LearnedRule } from '#broker/model/applications/audit'
+import { countOf } from '#broker/base'
+import { MASK } from '#broker/data'
+import type { AuditRule, LearnedRule } from '#broker/model'
 import { quoteStringLiteral } from '#logic/sql/sql-text'
 
 export const MIN_LEARNED_RECORDS = 10

@@ -1,8 +1,7 @@
 /** Reads what an audit must know about its topics besides their records. */
 
-import { throwFirstError } from '#broker/client/failures'
-import type { KafkaClient, TopicPartition } from '#broker/client/library'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { type KafkaClient, type TopicPartition, throwFirstError } from '#broker/client'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 
 /** One offset for each partition of each topic. */

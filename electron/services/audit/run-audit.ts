@@ -3,14 +3,12 @@
  * were read, and no open transaction can hide its output. The statement runs again until Loupe knows both.
  */
 
-import { assert } from '#broker/base/assert'
-import { delay } from '#broker/base/clock'
-import { SECOND_MS } from '#broker/base/units'
-import type { AuditOptions, AuditReport } from '#broker/model/applications/audit'
+import { assert, delay, SECOND_MS } from '#broker/base'
+import type { AuditOptions, AuditReport } from '#broker/model'
 import { AppError } from '#contract/errors'
 import type { SqlProgress } from '#contract/kafka/sql'
 import { quoteIdentifier } from '#logic/sql/sql-text'
-import { describeHeldRanges } from '../../engines/read/held-records.ts'
+import { describeHeldRanges } from '../../engines/read/index.ts'
 import { type AuditRange, countDeleted, readAuditRanges } from './audit-ranges.ts'
 import { type AuditQuery, type AuditRows, buildAuditStatement, parseAuditRows } from './audit-statement.ts'
 import type { AuditedCluster } from './audited-cluster.ts'

@@ -1,16 +1,18 @@
 /** Reads the batches of a partition, to explain the offsets for which the audit statement has no row. */
-import { KafkaError } from '#broker'
-import { assert } from '#broker/base/assert'
-import { delay } from '#broker/base/clock'
-import type { Int64 } from '#broker/base/int64'
-import { MIB } from '#broker/base/units'
-import type { TopicPartition } from '#broker/client/library'
-import { AbortedTransactionFilter } from '#broker/protocol/aborted-transactions'
-import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '#broker/protocol/legacy-messages'
-import type { BatchHeader } from '#broker/protocol/record-batch'
-import { BatchRecordReader } from '#broker/protocol/record-batch-records'
-import { EARLIEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import { Outage } from '../../engines/cluster/view/outage.ts'
+
+import { assert, delay, type Int64, MIB } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
+import {
+  AbortedTransactionFilter,
+  type BatchHeader,
+  BatchRecordReader,
+  EARLIEST_TIMESTAMP,
+  KafkaError,
+  type LegacyEntry,
+  openLegacyEntry,
+  splitLogEntries,
+} from '#broker/protocol'
+import { Outage } from '../../engines/cluster/index.ts'
 import { SINCE_MARGIN_MS } from './audit-ranges.ts'
 import type { AuditedCluster } from './audited-cluster.ts'
 

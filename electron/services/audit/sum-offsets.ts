@@ -3,8 +3,8 @@
  * Invariant: in each partition, the parts add up to the number of offsets in the range.
  */
 
-import { assert } from '#broker/base/assert'
-import type { AuditedPartition, OffsetPart } from '#broker/model/applications/audit'
+import { assert } from '#broker/base'
+import type { AuditedPartition, OffsetPart } from '#broker/model'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { type AuditRange, countDeleted } from './audit-ranges.ts'
 import type { AuditQuery, AuditRows, RawPart } from './audit-statement.ts'

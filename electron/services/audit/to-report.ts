@@ -1,8 +1,6 @@
 /** Judges the rows of the audit statement. An audit passes only if each offset is in a part that is known to be fine. */
 
-import { assert } from '#broker/base/assert'
-import { countOf } from '#broker/base/count-of'
-import { MINUTE_MS } from '#broker/base/units'
+import { assert, countOf, MINUTE_MS } from '#broker/base'
 import {
   AUDIT_OUTCOMES,
   type AuditedPartition,
@@ -10,10 +8,11 @@ import {
   type AuditOutcome,
   type AuditReport,
   type AuditStep,
+  countPart,
   INPUT_OUTCOMES,
   type OffsetPart,
-} from '#broker/model/applications/audit'
-import { countPart, summarizeAudit } from '#broker/model/applications/describe-audit'
+  summarizeAudit,
+} from '#broker/model'
 import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import { countDeleted, SINCE_MARGIN_MS } from './audit-ranges.ts'
 import { type AuditQuery, type AuditRows, RAW_OUTCOMES, type RawOutcome, UNNEST } from './audit-statement.ts'

@@ -4,8 +4,7 @@
  * `planner/` has no I/O. `wave-runner.ts` moves the replicas of a stored plan in waves.
  */
 
-import type { Clock } from '#broker/base/clock'
-import type { Logger } from '#broker/base/logger'
+import type { Clock, Logger } from '#broker/base'
 import type { AppServices } from '#contract'
 import type { ConnectionProfile } from '#contract/app/connections'
 import { explainCaveats, incomplete } from '#contract/caveat'
@@ -14,8 +13,8 @@ import type { BalanceRun, Move } from '#contract/kafka/balancer'
 import { BalanceRequest, type Reassignment } from '#contract/kafka/balancer'
 import type { ConnectionId } from '#contract/values'
 import { bytesToCopy, estimateMs } from '#logic/changes/reassignment'
-import type { ChangeContext } from '../../engines/change/change-handler.ts'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import type { ChangeContext } from '../../engines/change/index.ts'
+import { type ClusterAccess, withAppErrors } from '../../engines/cluster/index.ts'
 import { APP_WORKERS } from '../../runtime/app-workers.ts'
 import type { JobContext, JobRunner } from '../../runtime/job-runner.ts'
 import { ServiceThread } from '../../runtime/service-thread.ts'

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { query } from '#contract/define'
 import { type BalancePlan, type BalanceRequest, balancer } from '#contract/kafka/balancer'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
 
 export const plannerContract = {
   planner: {

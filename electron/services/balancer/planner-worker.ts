@@ -1,10 +1,9 @@
 /** The `balancer` thread. Reading and planning 200,000 replicas would block the main thread for seconds. */
 
-import { runWorker } from '#broker/system/threads/run-worker'
+import { runWorker } from '#broker/system'
 import { approximate } from '#contract/caveat'
 import type { Implements } from '#contract/define'
-import { ClientCache } from '../../engines/cluster/view/client-cache.ts'
-import { withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { ClientCache, withAppErrors } from '../../engines/cluster/index.ts'
 import { servePort } from '../../runtime/serve-port.ts'
 import { listWriteRisks } from './planner/list-write-risks.ts'
 import { planMoves } from './planner/plan-moves.ts'

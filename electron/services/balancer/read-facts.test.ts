@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { checkStop } from './read-facts.ts'
 
 it('does not call a stop safe because a cut-off broker counts itself as in sync', async () => {

@@ -1,5 +1,5 @@
 /** Reads what the planner and the check of a stop need to know about a cluster. */
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { BEING_REASSIGNED, type BrokerFacts, type ClusterFacts, nameOf } from './planner/placement.ts'

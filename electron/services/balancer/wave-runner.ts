@@ -4,11 +4,10 @@
  * unless the user gives up a broker that is down, or cancels without the permission to restore them.
  */
 
-import type { KafkaClient } from '#broker'
-import { type Clock, delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { formatNames } from '#broker/data/text/format-names'
-import { KafkaError } from '#broker/protocol/kafka-error'
+import { type Clock, delay, describeError } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { formatNames } from '#broker/data'
+import { KafkaError } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { Move } from '#contract/kafka/balancer'
 import { addedBy, bytesToCopy, takeWave } from '#logic/changes/reassignment'

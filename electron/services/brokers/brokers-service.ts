@@ -1,21 +1,21 @@
 /** The `brokers` service: the brokers of a cluster, their replicas and their configs. */
 
-import type { ClusterMetadata } from '#broker'
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
+import type { ClusterMetadata } from '#broker/client'
 import type { AppServices } from '#contract'
 import { incomplete, toFailureCaveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { Broker, ClusterSummary } from '#contract/kafka/brokers'
-import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
 import {
   type ClusterAccess,
+  describeHiddenSizes,
+  findFullestDisk,
   formatItemError,
+  isRefusal,
+  readController,
+  toConfigEntries,
   withAppErrors,
-} from '../../engines/cluster/view/cluster-access.ts'
-import { toConfigEntries } from '../../engines/cluster/view/config-entries.ts'
-import { findFullestDisk } from '../../engines/cluster/view/fullest-disk.ts'
-import { readController } from '../../engines/cluster/view/read-controller.ts'
-import { describeHiddenSizes } from '../../engines/cluster/view/result-caveats.ts'
+} from '../../engines/cluster/index.ts'
 import type { ClusterWatches } from './cluster-watches.ts'
 import { electLeaders } from './elect-leaders.ts'
 import { toQuorum, toQuorumError } from './quorum.ts'

@@ -4,7 +4,8 @@
  */
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, systemRuntime } from '#broker'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { ClusterEvent, ClusterEventDetail, ClusterMap, MapPartition } from '#contract/types/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'

@@ -3,9 +3,10 @@
  * cluster's events. Each snapshot is compared with the previous one, and the differences become events. Each poll goes
  * to a single broker. Brokers that the supervisor reports as down are not polled.
  */
-import type { ClusterStall, KafkaClient } from '#broker'
-import { type Clock, delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
+
+import { type Clock, delay, describeError } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import type { ClusterStall } from '#broker/server'
 import {
   type ClusterEvent,
   type ClusterEventDetail,
@@ -13,7 +14,7 @@ import {
   MAX_RETAINED_EVENTS,
 } from '#contract/types/cluster-map'
 import { nextRoundAtMs } from '#logic/connections/refresh-pace'
-import type { WatchedNode, WatchedNodes } from '../../engines/cluster/view/watched-nodes.ts'
+import type { WatchedNode, WatchedNodes } from '../../engines/cluster/index.ts'
 import { type ClusterSnapshot, compareSnapshots, toClusterSnapshot } from './compare-snapshots.ts'
 import { CoordinatorTracker } from './coordinator-tracker.ts'
 import { OutageTracker } from './outages.ts'

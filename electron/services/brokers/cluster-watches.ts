@@ -2,11 +2,10 @@
  * Manages one `ClusterWatch` per connection. A watch is created when a page first needs it. The events of local
  * clusters are always recorded.
  */
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import type { ClusterEvent, ClusterMap } from '#contract/types/cluster-map'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
-import type { WatchedNode, WatchedNodes } from '../../engines/cluster/view/watched-nodes.ts'
+import type { ClusterAccess, WatchedNode, WatchedNodes } from '../../engines/cluster/index.ts'
 import { watchEvents, watchValue } from '../../runtime/watch.ts'
 import { ClusterWatch } from './cluster-watch.ts'
 import type { EventStore } from './event-store.ts'

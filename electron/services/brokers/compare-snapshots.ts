@@ -1,5 +1,5 @@
 /** Compares two snapshots of a cluster's metadata. */
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import type { ClusterEventDetail, MapBroker, MapPartition, MapTopic } from '#contract/types/cluster-map'
 
 type ClusterPlacement = Awaited<ReturnType<KafkaClient['admin']['describePlacement']>>

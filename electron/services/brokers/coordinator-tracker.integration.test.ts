@@ -1,6 +1,8 @@
 /** Tests `CoordinatorTracker` with a real cluster in which a group's coordinator is killed. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { ClusterEventDetail } from '#contract/types/cluster-map'
 import { CoordinatorTracker } from './coordinator-tracker.ts'

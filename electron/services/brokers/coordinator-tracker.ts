@@ -2,8 +2,9 @@
  * Detects when the coordinator of a group moves to another broker. Reports the move as soon as the new coordinator
  * responds.
  */
-import type { KafkaClient } from '#broker'
-import { type Clock, delay } from '#broker/base/clock'
+
+import { type Clock, delay } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import type { ClusterEventDetail } from '#contract/types/cluster-map'
 
 /** Each group hashes to one partition of this topic. The leader of that partition is the group’s coordinator. */

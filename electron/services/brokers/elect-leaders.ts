@@ -1,18 +1,17 @@
 /** Elects the preferred leader of every partition. */
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import type { AppServices } from '#contract'
 import { ELECTION_CONFIRMATION_TEXT } from '#contract/kafka/brokers'
 import type { ConnectionId } from '#contract/values'
-import { sentOnce } from '../../engines/change/carry-out.ts'
-import { readIdentities } from '../../engines/change/identity.ts'
-import { runCheckedRequest } from '../../engines/change/logged-change.ts'
-import { combineErrors, requireApplied } from '../../engines/change/outcome.ts'
-import { countElectable } from '../../engines/change/read-back.ts'
 import {
-  type ClusterAccess,
-  formatItemError,
-  formatKafkaCommand,
-} from '../../engines/cluster/view/cluster-access.ts'
+  combineErrors,
+  countElectable,
+  readIdentities,
+  requireApplied,
+  runCheckedRequest,
+  sentOnce,
+} from '../../engines/change/index.ts'
+import { type ClusterAccess, formatItemError, formatKafkaCommand } from '../../engines/cluster/index.ts'
 
 type ElectionResult = Awaited<ReturnType<AppServices['brokers']['electPreferred']>>
 

@@ -2,7 +2,7 @@
  * Stores the events of local clusters on disk. Events are written in the background. Write errors are logged, not
  * thrown. Later events have higher row ids.
  */
-import { describeError, type Logger } from '#broker/base/logger'
+import { describeError, type Logger } from '#broker/base'
 import { ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/types/cluster-map'
 import type { ConnectionId } from '#contract/values'
 import type { Database } from '../../store/database.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import { toQuorum, toQuorumError } from './quorum.ts'
 

@@ -1,5 +1,7 @@
 /** Converts a DescribeQuorum response for the UI. */
-import { KafkaError, type QuorumDescription } from '#broker'
+
+import type { QuorumDescription } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { Quorum, QuorumReplica } from '#contract/types/quorum'
 

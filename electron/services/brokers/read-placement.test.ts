@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import type { WatchedNode } from '../../engines/cluster/view/watched-nodes.ts'
 import { readPlacement } from './read-placement.ts'
 

@@ -2,8 +2,9 @@
  * Reads the brokers and replicas of a cluster. Tries the next broker after a retriable error, such as a timeout. Skips
  * brokers that are not running or are isolated by a simulated network partition.
  */
-import { type KafkaClient, KafkaError } from '#broker'
-import type { WatchedNode } from '../../engines/cluster/view/watched-nodes.ts'
+import type { KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
+import type { WatchedNode } from '../../engines/cluster/index.ts'
 
 type Admin = Pick<KafkaClient['admin'], 'describePlacement'>
 type ClusterPlacement = Awaited<ReturnType<Admin['describePlacement']>>

@@ -1,21 +1,25 @@
 /** Applies changes. Each is in the activity log, with its undo, before its request is sent. */
 
 import { randomUUID } from 'node:crypto'
-import { assert } from '#broker/base/assert'
-import { raceAbort } from '#broker/base/race-abort'
-import { plural } from '#broker/data/text/format-number'
+import { assert, raceAbort } from '#broker/base'
+import { plural } from '#broker/data'
 import type { AppServices } from '#contract'
 import { type ChangeResult, type ClusterChange, isPermanentDeletion } from '#contract/kafka/changes'
 import { listAclMistakes } from '#logic/access/acl-mistakes'
 import { getConfigResource } from '#logic/changes/change-batches'
-import { carryOut } from '../../engines/change/carry-out.ts'
-import type { ChangeContext, ChangeOutcome } from '../../engines/change/change-handler.ts'
-import { withGracePeriod } from '../../engines/change/grace-period.ts'
-import { findReplacement } from '../../engines/change/identity.ts'
-import { toOutcomeFields, UNANSWERED } from '../../engines/change/logged-change.ts'
-import { describeOutcome, mayHaveEffect, notApplied } from '../../engines/change/outcome.ts'
-import type { ClusterAccess, NewActivityEntry } from '../../engines/cluster/view/cluster-access.ts'
-import type { SentRequest } from '../../engines/cluster/view/sent-request.ts'
+import {
+  type ChangeContext,
+  type ChangeOutcome,
+  carryOut,
+  describeOutcome,
+  findReplacement,
+  mayHaveEffect,
+  notApplied,
+  toOutcomeFields,
+  UNANSWERED,
+  withGracePeriod,
+} from '../../engines/change/index.ts'
+import type { ClusterAccess, NewActivityEntry, SentRequest } from '../../engines/cluster/index.ts'
 import { describeChanges, type Step } from './describe-changes.ts'
 import { listEarlierChanges } from './earlier-changes.ts'
 import { getHandler, targetOf } from './handlers/change-handlers.ts'

@@ -1,8 +1,9 @@
 /** Tests previewing, staging and applying changes against a real cluster. */
 
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import type { RunningCluster } from '#broker/launch'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ClusterChange } from '#contract/kafka/changes'

@@ -1,11 +1,10 @@
 /** Reads the values that are in effect for a topic or for brokers, before and after a set of config changes. */
-import { formatNames } from '#broker/data/text/format-names'
-import { topicConfigs } from '#broker/server/config/topic-configs'
+import { formatNames } from '#broker/data'
+import { topicConfigs } from '#broker/server'
 import { AppError } from '#contract/errors'
 import type { ConfigEntry } from '#contract/kafka/brokers'
-import type { ChangeContext } from '../../engines/change/change-handler.ts'
-import { toConfigEntries, toTopicOverrides } from '../../engines/cluster/view/config-entries.ts'
-import { findBrokerValue } from '../../engines/cluster/view/config-values.ts'
+import type { ChangeContext } from '../../engines/change/index.ts'
+import { findBrokerValue, toConfigEntries, toTopicOverrides } from '../../engines/cluster/index.ts'
 import { type DataLoss, findDataLoss, HIDDEN_TOPICS, RETENTION_CONFIGS } from './data-loss.ts'
 
 /** Null removes an override. */

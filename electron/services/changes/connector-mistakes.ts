@@ -1,11 +1,11 @@
 /** Asks Loupe's worker whether the database proves that a mask or an exclusion hides nothing, or that a new sink has no table of its own. */
 import { z } from 'zod'
-import { AssertionError } from '#broker/base/assert'
-import { hasHidingSetting, needsDatabaseCheck } from '#broker/model/hiding-settings'
+import { AssertionError } from '#broker/base'
+import { hasHidingSetting, needsDatabaseCheck } from '#broker/model'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { ServerFinding } from '#contract/kafka/connect'
 import { listChangedSettings } from '#logic/connect/connector-secrets'
-import type { ChangeContext } from '../../engines/change/change-handler.ts'
+import type { ChangeContext } from '../../engines/change/index.ts'
 
 type SaveConnector = Extract<ClusterChange, { type: 'saveConnector' }>
 

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import { describeDataLoss } from './data-loss.ts'
 
 vi.mock('./topic-use.ts', () => ({

@@ -1,16 +1,11 @@
 /** Decides from the values in effect whether a change of configs lets Kafka delete records, and estimates how many. */
 
-import { partitionKey } from '#broker/base/partition-key'
-import { formatNames } from '#broker/data/text/format-names'
-import {
-  EARLIEST_LOCAL_TIMESTAMP,
-  EARLIEST_TIMESTAMP,
-  LATEST_TIMESTAMP,
-} from '#broker/protocol/special-timestamps'
+import { partitionKey } from '#broker/base'
+import { formatNames } from '#broker/data'
+import { EARLIEST_LOCAL_TIMESTAMP, EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol'
 import { listMessages } from '#contract/caveat'
-import type { ChangeContext } from '../../engines/change/change-handler.ts'
-import type { GroupOffset, GroupWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
-import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
+import type { ChangeContext } from '../../engines/change/index.ts'
+import { type GroupOffset, type GroupWithOffsets, STATS_TIMEOUT_MS } from '../../engines/cluster/index.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 import { readGroups } from './topic-use.ts'
 

@@ -1,12 +1,16 @@
 /** Reads what changes would do to the cluster as it is. */
 
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
 import type { Caveat } from '#contract/caveat'
 import { type ChangePreview, type ClusterChange, isPermanentDeletion } from '#contract/kafka/changes'
 import { type Identity } from '#contract/values'
-import type { ChangeContext, ChangeDescription } from '../../engines/change/change-handler.ts'
-import { findReplacement, readIdentities } from '../../engines/change/identity.ts'
-import { findMissingPermissions } from '../../engines/cluster/rights/missing-permissions.ts'
+import {
+  type ChangeContext,
+  type ChangeDescription,
+  findReplacement,
+  readIdentities,
+} from '../../engines/change/index.ts'
+import { findMissingPermissions } from '../../engines/cluster/index.ts'
 import { findLateDeletion } from './earlier-changes.ts'
 import { findConflicts } from './find-conflicts.ts'
 import { findMistakes } from './find-mistakes.ts'

@@ -1,9 +1,7 @@
 /** Describes a change of a group's offsets for people. */
-import { countOf } from '#broker/base/count-of'
-import type { Int64 } from '#broker/base/int64'
-import { partitionKey } from '#broker/base/partition-key'
-import type { ChangeDescription } from '../../engines/change/change-handler.ts'
-import type { GroupPosition, TopicPartition } from '../../engines/cluster/offsets/group-positions.ts'
+import { countOf, type Int64, partitionKey } from '#broker/base'
+import type { ChangeDescription } from '../../engines/change/index.ts'
+import type { GroupPosition, TopicPartition } from '../../engines/cluster/index.ts'
 
 type Offsets = readonly (TopicPartition & { readonly offset: Int64 | null })[]
 

@@ -1,7 +1,7 @@
 /** Finds the undos whose object has changed since the change that they take back. */
 import type { ClusterChange } from '#contract/kafka/changes'
 import { CONNECTOR_MASK, listChangedSettings, STORED_SECRET } from '#logic/connect/connector-secrets'
-import type { ChangeContext, ChangeDescription, ObjectState } from '../../engines/change/change-handler.ts'
+import type { ChangeContext, ChangeDescription, ObjectState } from '../../engines/change/index.ts'
 
 /** Returns a text with both values, or null, for each step. A step meets the object as the earlier steps leave it. */
 export function findConflicts(

@@ -1,8 +1,8 @@
 /** Finds changes that Kafka accepts, but that cannot mean what was typed. They are refused, except as an undo. */
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { listAclMistakes } from '#logic/access/acl-mistakes'
-import type { ChangeContext } from '../../engines/change/change-handler.ts'
+import type { ChangeContext } from '../../engines/change/index.ts'
 import { findConnectorMistake } from './connector-mistakes.ts'
 
 const MIN_IN_SYNC = 'min.insync.replicas'

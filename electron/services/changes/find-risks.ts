@@ -1,12 +1,12 @@
 /** Finds changes that Kafka accepts, and that the user can mean, but that can do harm. It blocks none of them. */
 
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import { advice, approximate, type Caveat, mergeCaveats, type WithCaveats } from '#contract/caveat'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { expandRole } from '#contract/kafka/roles'
 import { checkTopicName } from '#logic/changes/topic-name'
-import type { ChangeContext } from '../../engines/change/change-handler.ts'
-import { findOwnPrincipal } from '../../engines/cluster/rights/own-principal.ts'
+import type { ChangeContext } from '../../engines/change/index.ts'
+import { findOwnPrincipal } from '../../engines/cluster/index.ts'
 import { describeChanges, type Step } from './describe-changes.ts'
 import { findMistakes } from './find-mistakes.ts'
 

@@ -3,7 +3,7 @@ import { listResetPermissions } from '#contract/kafka/access'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { ROLE_TOPIC } from '#contract/kafka/roles'
 import { addedBy } from '#logic/changes/reassignment'
-import type { Need } from '../../engines/cluster/rights/missing-permissions.ts'
+import type { Need } from '../../engines/cluster/index.ts'
 
 export function listNeeds(change: ClusterChange): Need[] {
   switch (change.type) {

@@ -1,5 +1,5 @@
-import type { ChangeContext } from '../../engines/change/change-handler.ts'
-import { readAuthorizerSettings } from '../../engines/cluster/rights/authorizer-settings.ts'
+import type { ChangeContext } from '../../engines/change/index.ts'
+import { readAuthorizerSettings } from '../../engines/cluster/index.ts'
 
 /** Returns `allow.everyone.if.no.acl.found`, or null if it is unknown. Only a preview needs it, so others get false. */
 export async function readDefaultAccess({

@@ -1,5 +1,5 @@
-import { describeError } from '#broker/base/logger'
-import { toAppError } from '../../engines/cluster/view/cluster-access.ts'
+import { describeError } from '#broker/base'
+import { toAppError } from '../../engines/cluster/index.ts'
 
 /**
  * Awaits a read request and returns its result. If the request fails, returns the error message instead of throwing, so

@@ -1,16 +1,22 @@
 /** Decides the entries of the activity log whose outcome is unknown, when their cluster can be read again. */
 
-import type { CancelTimer, Clock } from '#broker/base/clock'
+import type { CancelTimer, Clock } from '#broker/base'
 import type { ConnectionId } from '#contract/values'
-import { judge, type Reading } from '../../engines/change/carry-out.ts'
-import type { ChangeContext } from '../../engines/change/change-handler.ts'
-import { CLUSTER_KEY, findReplacement, readIdentities } from '../../engines/change/identity.ts'
-import { toOutcomeFields } from '../../engines/change/logged-change.ts'
-import { findDoubt, mayHaveEffect } from '../../engines/change/outcome.ts'
-import { readBack } from '../../engines/change/read-back.ts'
-import type { UnsettledEntry, UnsettledLog } from '../../engines/change/unsettled-log.ts'
-import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
-import type { SentRequest } from '../../engines/cluster/view/sent-request.ts'
+import {
+  type ChangeContext,
+  CLUSTER_KEY,
+  findDoubt,
+  findReplacement,
+  judge,
+  mayHaveEffect,
+  type Reading,
+  readBack,
+  readIdentities,
+  toOutcomeFields,
+  type UnsettledEntry,
+  type UnsettledLog,
+} from '../../engines/change/index.ts'
+import type { ClusterAccess, SentRequest } from '../../engines/cluster/index.ts'
 import { getHandler, targetOf } from './handlers/change-handlers.ts'
 import { findServiceIdentity } from './handlers/service-identity.ts'
 import { finishUndo } from './undo-changes.ts'

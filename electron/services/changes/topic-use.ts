@@ -1,16 +1,19 @@
 /** Finds the signs that topics are in use: groups that read them, and recent records. */
 
-import type { TopicMetadata } from '#broker'
-import { DAY_MS } from '#broker/base/units'
-import { formatNames } from '#broker/data/text/format-names'
-import { formatInteger } from '#broker/data/text/format-number'
+import { DAY_MS } from '#broker/base'
+import type { TopicMetadata } from '#broker/client'
+import { formatInteger, formatNames } from '#broker/data'
 import { incomplete, listMessages, type WithCaveats } from '#contract/caveat'
-import type { ChangeContext } from '../../engines/change/change-handler.ts'
-import { type GroupWithOffsets, readGroupsWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
-import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
-import { findTopicOwner, formatOwner } from '../../engines/cluster/owners/owners.ts'
-import { abortAfter } from '../../engines/cluster/view/link.ts'
-import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
+import type { ChangeContext } from '../../engines/change/index.ts'
+import {
+  abortAfter,
+  findTopicOwner,
+  formatOwner,
+  type GroupWithOffsets,
+  listGroupsOfAllCoordinators,
+  readGroupsWithOffsets,
+  STATS_TIMEOUT_MS,
+} from '../../engines/cluster/index.ts'
 
 const MAX_GROUPS = 1_000
 const UNREAD_GROUPS = incomplete('unknown', 'Some groups could not be read.', { subject: 'groups' })

@@ -1,7 +1,12 @@
 /** Builds the undo of a change: before it is sent, and again when its outcome is known. */
 import type { ClusterChange } from '#contract/kafka/changes'
-import type { ChangeContext, ChangeOutcome, ObjectState } from '../../engines/change/change-handler.ts'
-import { findDoubt, mayHaveEffect } from '../../engines/change/outcome.ts'
+import {
+  type ChangeContext,
+  type ChangeOutcome,
+  findDoubt,
+  mayHaveEffect,
+  type ObjectState,
+} from '../../engines/change/index.ts'
 import type { Step } from './describe-changes.ts'
 import { getHandler } from './handlers/change-handlers.ts'
 

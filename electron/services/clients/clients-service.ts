@@ -1,10 +1,8 @@
 /** The `clients` service. It passes calls to the lab of a local cluster, and adds masking and the activity log. */
 
-import { Masker } from '#broker/data/masking/masker'
-import { setLabAuditor } from '#broker/launch/cluster-lab'
-import type { ApplicationDetail, MessageContent } from '#broker/model/applications/application'
-import { hideRecordContent } from '#broker/model/applications/describe-audit'
-import { describeRule } from '#broker/model/applications/describe-fault'
+import { Masker } from '#broker/data/masking'
+import { setLabAuditor } from '#broker/launch'
+import { type ApplicationDetail, describeRule, hideRecordContent, type MessageContent } from '#broker/model'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { AclFileKind } from '#contract/kafka/clients'
@@ -12,9 +10,8 @@ import { type Observed, toObserved } from '#contract/kafka/clients'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { createAuditor } from '#logic/audit/create-auditor'
 import { withFaultErrors } from '#logic/audit/with-fault-errors'
-import { runLoggedChange } from '../../engines/change/logged-change.ts'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import type { ReachableLab } from '../../engines/cluster/view/reachable-lab.ts'
+import { runLoggedChange } from '../../engines/change/index.ts'
+import { type ClusterAccess, type ReachableLab, withAppErrors } from '../../engines/cluster/index.ts'
 import { listGroupClients } from './list-group-clients.ts'
 
 interface ClientsDependencies {

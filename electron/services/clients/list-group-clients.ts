@@ -1,10 +1,11 @@
-import type { ClientList } from '#broker/model/applications/application'
-import { isDefaultName, toApplicationName } from '#broker/model/applications/client-name'
+import { type ClientList, isDefaultName, toApplicationName } from '#broker/model'
 import { incomplete } from '#contract/caveat'
 import { type Observed } from '#contract/kafka/clients'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
-import { describeSilentCoordinators } from '../../engines/cluster/view/result-caveats.ts'
+import {
+  type ClusterView,
+  describeSilentCoordinators,
+  listGroupsOfAllCoordinators,
+} from '../../engines/cluster/index.ts'
 
 const MAX_GROUPS = 500
 const REMOTE_GAP =

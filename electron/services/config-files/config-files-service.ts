@@ -7,10 +7,13 @@
 import type { AppServices } from '#contract'
 import { ObjectKind } from '#contract/kafka/config-files'
 import type { ConnectionId } from '#contract/values'
-import { withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import type { LocalCopyParts } from '../../engines/config-files/compare/local-copy.ts'
-import { openPath, saveDiskFile } from '../../engines/config-files/disk-files.ts'
-import type { LiveCluster } from '../../engines/config-files/read-live-state.ts'
+import { withAppErrors } from '../../engines/cluster/index.ts'
+import {
+  type LiveCluster,
+  type LocalCopyParts,
+  openPath,
+  saveDiskFile,
+} from '../../engines/config-files/index.ts'
 
 interface Dependencies extends LocalCopyParts {
   readonly access: LiveCluster['access']

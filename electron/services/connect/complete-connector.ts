@@ -1,6 +1,5 @@
 /** Prepares the config that the form, the command or an assistant wants to save. */
 import { z } from 'zod'
-import { KafkaError, systemRuntime } from '#broker'
 import {
   type Addition,
   completeConfig,
@@ -8,10 +7,12 @@ import {
   readTopicKinds,
   withPlanned,
 } from '#broker/ecosystem/connect/index'
+import { KafkaError } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { refusal } from '#contract/errors'
 import { ConfigCompletion, type ConnectorConfig, type OldOffsetsChoice } from '#contract/kafka/connect'
-import { askLoupeWorker, readHasOldOffsets } from '../../engines/cluster/connect/old-offsets.ts'
-import { openRegistry } from '../../engines/decode/open-registry.ts'
+import { askLoupeWorker, readHasOldOffsets } from '../../engines/cluster/index.ts'
+import { openRegistry } from '../../engines/decode/index.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 
 const Reply = z.object({ additions: ConfigCompletion.shape.additions })

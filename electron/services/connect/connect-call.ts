@@ -1,10 +1,8 @@
-import type { KafkaClient } from '#broker'
-import type { Masker } from '#broker/data/masking/masker'
+import type { KafkaClient } from '#broker/client'
+import type { Masker } from '#broker/data/masking'
 import type { ConnectorConfig } from '#contract/kafka/connect'
 import { CONNECTOR_MASK } from '#logic/connect/connector-secrets'
-import type { ConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
-import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAddress, ConnectAccess, ConnectClient } from '../../engines/cluster/index.ts'
 
 /** What one call of the `connect` service works with. */
 export interface ConnectCall {

@@ -1,8 +1,7 @@
 /** Explains the stack trace of a failed connector or task. A trace starts with a generic wrapper; its cause is at the end. */
 
-import { keepFirstLineOfQuotes } from '#broker/data/text/quoted-text'
-import { asSentence } from '#broker/data/text/sentence'
-import { TRACE_PHRASES } from '#broker/model/fixed-phrases'
+import { asSentence, keepFirstLineOfQuotes } from '#broker/data'
+import { TRACE_PHRASES } from '#broker/model'
 import type { ConfigFix, ConnectorConfig, ConnectorFailure } from '#contract/kafka/connect'
 
 const MAX_CAUSE_CHARACTERS = 800

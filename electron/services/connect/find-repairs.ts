@@ -1,8 +1,8 @@
 /** Tries each possible fix of a connector on real records, and keeps those that work. */
 
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { ConfigFix, Connector, ConnectorPreview, Repair } from '#contract/kafka/connect'
-import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
+import type { ConnectClient } from '../../engines/cluster/index.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
 import { offerLocalhost } from './find-offers.ts'

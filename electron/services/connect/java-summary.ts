@@ -1,5 +1,5 @@
 /** A tutorial's config has several settings that work in Loupe, but not in today's Java plugins. They share one warning. */
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import { checkConfig, toPortableConfig } from '#broker/ecosystem/connect/index'
 import { approximate, type Caveat } from '#contract/caveat'
 import type { ConfigFix, ConnectorConfig } from '#contract/kafka/connect'

@@ -4,13 +4,13 @@
  */
 
 import { z } from 'zod'
-import { describeError } from '#broker/base/logger'
-import type { Masker } from '#broker/data/masking/masker'
-import { JavaRegex } from '#broker/data/serde/values/java-regex'
-import { MASK } from '#broker/data/text/mask'
+import { describeError } from '#broker/base'
+import { MASK } from '#broker/data'
+import type { Masker } from '#broker/data/masking'
+import { JavaRegex } from '#broker/data/serde'
 import { splitList } from '#broker/ecosystem/connect/index'
-import { ONLY_IN_JAVA, TRANSFORM_LABEL } from '#broker/model/fixed-phrases'
-import { TimeLimiter } from '#broker/system/threads/time-limit'
+import { ONLY_IN_JAVA, TRANSFORM_LABEL } from '#broker/model'
+import { TimeLimiter } from '#broker/system'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import {
@@ -20,10 +20,8 @@ import {
   type ConnectorPreview,
   PreviewStep,
 } from '#contract/kafka/connect'
-import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
-import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
-import { openRegistry } from '../../engines/decode/open-registry.ts'
+import { type ConnectClient, readStartAndEndOffsets, withFollowers } from '../../engines/cluster/index.ts'
+import { openRegistry } from '../../engines/decode/index.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 import { listPlugins } from './read-plugins.ts'
 import { type ConverterChoice, fitsNumberConverter, suggestConverter } from './suggest-converters.ts'

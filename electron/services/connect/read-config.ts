@@ -1,9 +1,7 @@
 /** Reads the config of a connector as tutorials print it: JSON, Java properties, a curl command, CREATE CONNECTOR or Strimzi's KafkaConnector. */
 import { unescape } from 'node:querystring'
-import { describeError } from '#broker/base/logger'
-import { getJsonProperty, parseJsonNode, positionAt } from '#broker/data/json/json-node'
-import { PayloadError } from '#broker/data/payload-error'
-import { parseProperties } from '#broker/data/text/java-properties'
+import { describeError } from '#broker/base'
+import { getJsonProperty, PayloadError, parseJsonNode, parseProperties, positionAt } from '#broker/data'
 import { readSettingValues, withoutNulls } from '#broker/ecosystem/connect/index'
 import { parseStatement, toConnectorConfig } from '#broker/ecosystem/ksql/index'
 import { AppError } from '#contract/errors'

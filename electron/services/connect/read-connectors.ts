@@ -1,10 +1,10 @@
 /** Reads connectors with their states, failures, rates and lags. */
 
 import { z } from 'zod'
-import { quoteForeign, quoteJavaTrace } from '#broker/data/text/quoted-text'
+import { quoteForeign, quoteJavaTrace } from '#broker/data'
 import { checkConfig, JAVA_DIFFERENCES } from '#broker/ecosystem/connect/index'
-import { SNAPSHOT_ADVICE } from '#broker/model/fixed-phrases'
-import { nullIfNotFound } from '#broker/system/http/service-error'
+import { SNAPSHOT_ADVICE } from '#broker/model'
+import { nullIfNotFound } from '#broker/system'
 import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import {
   type Connector,
@@ -12,8 +12,7 @@ import {
   ConnectorHistory,
   type ConnectWorker,
 } from '#contract/kafka/connect'
-import type { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
-import { connectorPath, InfoReply } from '../../engines/cluster/connect/connect-client.ts'
+import { type ConnectClient, connectorPath, InfoReply } from '../../engines/cluster/index.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
 import { summarizeJava, withSummary } from './java-summary.ts'

@@ -1,13 +1,10 @@
 /** Reads the lag of sinks. A sink that has failed has no members, so only its config tells which topics it reads. */
 import { RE2JS, RE2JSException } from 're2js'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { type Figure, sumKnown, withDoubt } from '#contract/figure'
 import type { Connector } from '#contract/kafka/connect'
 import { countLogOffsets, UNKNOWN_LAG_REASON } from '#logic/health/lag'
-import { readGroupsWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
-import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
-import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
-import { abortAfter } from '../../engines/cluster/view/link.ts'
+import { abortAfter, readGroupsWithOffsets, readLags, STATS_TIMEOUT_MS } from '../../engines/cluster/index.ts'
 
 type Sink = Pick<Connector, 'name' | 'config'> & { readonly groupId: string }
 

@@ -1,8 +1,8 @@
 /** Tests the login to Amazon MSK from the settings of a connection to the signed token. AWS is a mock. */
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { systemRuntime } from '#broker'
 import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
 import { startExchange } from '#broker/client/connection/sasl-login'
+import { systemRuntime } from '#broker/system'
 import { type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/app/connections'
 import { startFakeAws } from '../../testing/fake-aws.ts'
 import { buildClientAccess } from './client-access.ts'

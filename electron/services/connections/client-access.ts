@@ -1,17 +1,11 @@
 /** Converts the settings of a connection to the settings of a Kafka client. */
 import fs from 'node:fs'
 import os from 'node:os'
-import type { ClientAccess, SaslLogin } from '#broker'
-import type { ProxyServer, TlsClientOptions } from '#broker/base/network'
-import { MIB } from '#broker/base/units'
-import type { AwsCredentialSource } from '#broker/client/connection/aws-credentials'
-import type { AwsCredentials } from '#broker/client/connection/aws-token'
-import { parseKubernetesHost } from '#broker/model/kubernetes-host'
-import { splitUrls } from '#broker/model/split-urls'
-import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '#broker/security/key-store'
-import { basicAuthorization, type HttpEndpoint } from '#broker/system/http/http-client'
-import { toTokenSource } from '#broker/system/http/to-token-source'
-import { type TokenSource } from '#broker/system/http/token-source'
+import { MIB, type ProxyServer, type TlsClientOptions } from '#broker/base'
+import type { AwsCredentialSource, AwsCredentials, ClientAccess, SaslLogin } from '#broker/client'
+import { parseKubernetesHost, splitUrls } from '#broker/model'
+import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '#broker/security'
+import { basicAuthorization, type HttpEndpoint, type TokenSource, toTokenSource } from '#broker/system'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
@@ -23,7 +17,7 @@ import { AppError } from '#contract/errors'
 import type { KubernetesSettings } from '#contract/types/kubernetes'
 import { listLocalActions } from '#logic/connections/local-actions'
 import { CREDENTIAL_LABELS } from '#logic/connections/token-presets'
-import type { EngineService } from '../../engines/cluster/streaming/engine-client.ts'
+import type { EngineService } from '../../engines/cluster/index.ts'
 import { toKubectlEnvironment } from './kubernetes/kubectl.ts'
 
 const MAX_STORE_BYTES = 16 * MIB

@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import { splitUrls } from '#broker/model/split-urls'
+import { splitUrls } from '#broker/model'
 import { ConnectionInput, ConnectionSecrets, ConnectionSecurity } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
 import { parseJsonFile } from '#logic/files/text-file'

@@ -1,4 +1,4 @@
-import { Listeners } from '#broker/model/listeners'
+import { Listeners } from '#broker/model'
 import type { ConnectionState } from '#contract/app/connections'
 import type { SilentBroker } from '#contract/kafka/brokers'
 import type { ConnectionId } from '#contract/values'

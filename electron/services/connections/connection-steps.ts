@@ -2,13 +2,17 @@
 
 import dns from 'node:dns/promises'
 import { isIP } from 'node:net'
-import { type ClientAccess, type KafkaClientOptions, KafkaError } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { type NetworkConnection, NetworkError, UnknownCertificateError } from '#broker/base/network'
-import { parseAddress } from '#broker/client/connection/parse-address'
-import { asSentence } from '#broker/data/text/sentence'
-import { KUBERNETES_CONTEXT } from '#broker/model/fixed-phrases'
+import {
+  type Clock,
+  describeError,
+  type NetworkConnection,
+  NetworkError,
+  UnknownCertificateError,
+} from '#broker/base'
+import { type ClientAccess, type KafkaClientOptions, parseAddress } from '#broker/client'
+import { asSentence } from '#broker/data'
+import { KUBERNETES_CONTEXT } from '#broker/model'
+import { KafkaError } from '#broker/protocol'
 import type { TestStep } from '#contract/types/connection-checks'
 
 /** Timeout of one step. */

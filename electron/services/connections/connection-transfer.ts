@@ -2,7 +2,7 @@
 
 import fs from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import type { AppServices } from '#contract'
 import type { ConnectionProfile, ConnectionSecrets, ImportedConnection } from '#contract/app/connections'
 import { AppError } from '#contract/errors'

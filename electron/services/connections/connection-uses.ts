@@ -1,7 +1,6 @@
 /** Lists the work that Loupe does with a connection, and stops it before the connection or its cluster is deleted. */
 
-import type { Clock } from '#broker/base/clock'
-import { waitUntil } from '#broker/base/wait-until'
+import { type Clock, waitUntil } from '#broker/base'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'

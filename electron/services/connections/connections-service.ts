@@ -4,11 +4,9 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import { type ClientAccess, createSecuredNetwork } from '#broker'
-import { delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { forgetAccessTokens } from '#broker/system/http/access-token'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
+import { delay, describeError } from '#broker/base'
+import { type ClientAccess, createSecuredNetwork } from '#broker/client'
+import { forgetAccessTokens, type HttpEndpoint } from '#broker/system'
 import type { AppServices } from '#contract'
 import {
   type ConnectionProfile,
@@ -20,19 +18,19 @@ import type { MaskingRules } from '#contract/app/settings'
 import { AppError } from '#contract/errors'
 import type { ConnectionTraffic } from '#contract/types/traffic'
 import { type ConnectionId, fromAssistantId, isLocalId, withoutVariant } from '#contract/values'
-import { ConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
-import type { ConnectEndpoint } from '../../engines/cluster/connect/connect-client.ts'
-import type { EngineService } from '../../engines/cluster/streaming/engine-client.ts'
-import type {
-  ClusterAccess,
-  ClusterAddress,
-  RecordActivity,
-  RecordAhead,
-} from '../../engines/cluster/view/cluster-access.ts'
-import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import type { LocalConnection } from '../../engines/cluster/view/local-connection.ts'
-import { logIn } from '../../engines/cluster/view/log-in.ts'
-import { derivePlaceholderKey } from '../../engines/mask/placeholder-masker.ts'
+import {
+  type ClusterAccess,
+  type ClusterAddress,
+  ClusterView,
+  ConnectAccess,
+  type ConnectEndpoint,
+  type EngineService,
+  type LocalConnection,
+  logIn,
+  type RecordActivity,
+  type RecordAhead,
+} from '../../engines/cluster/index.ts'
+import { derivePlaceholderKey } from '../../engines/mask/index.ts'
 import { mergeSecrets } from '../../store/secret-store.ts'
 import {
   buildClientAccess,

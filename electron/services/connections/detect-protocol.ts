@@ -1,11 +1,9 @@
 /** Detects whether a port requires TLS or SASL, without sending credentials. */
-import { type ClientAccess, createSecuredNetwork } from '#broker'
-import { NetworkError, UnknownCertificateError } from '#broker/base/network'
-import { fieldsOf } from '#broker/base/objects'
-import { ClientConnection } from '#broker/client/connection/client-connection'
-import { parseAddress } from '#broker/client/connection/parse-address'
+
+import { fieldsOf, NetworkError, UnknownCertificateError } from '#broker/base'
+import { type ClientAccess, ClientConnection, createSecuredNetwork, parseAddress } from '#broker/client'
+import { errorNameOf } from '#broker/protocol'
 import { saslHandshake } from '#broker/protocol/generated/sasl-handshake'
-import { errorNameOf } from '#broker/protocol/kafka-error'
 import { openAndClose, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
 
 /** Node.js error codes that show that the server uses TLS. */

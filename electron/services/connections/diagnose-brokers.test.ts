@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import type { BrokerDiagnosis } from '#contract/types/connection-checks'
 import { diagnoseBrokers } from './diagnose-brokers.ts'
 

@@ -3,9 +3,9 @@
  * parallel.
  */
 
-import { type ClientAccess, KafkaClient } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { NO_BROKER } from '#broker/model/fixed-phrases'
+import { describeError } from '#broker/base'
+import { type ClientAccess, KafkaClient } from '#broker/client'
+import { NO_BROKER } from '#broker/model'
 import { apiVersions } from '#broker/protocol/generated/api-versions'
 import { AppError } from '#contract/errors'
 import type { BrokerDiagnosis, TestStep } from '#contract/types/connection-checks'

@@ -1,5 +1,5 @@
 /** A connection reaches AWS Glue if it has an AWS login, or if its registry URL is that of Glue. */
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
 
 const GLUE_URL = /^https:\/\/(?:[\w-]+\.)?glue(?:-fips)?\.([\w-]+)\.(?:vpce\.)?amazonaws\.com(?:\.cn)?\/?$/
 

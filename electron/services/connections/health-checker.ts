@@ -1,8 +1,7 @@
-import type { CancelTimer, Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { LoginRefusedError } from '#broker/client/failures'
+import { type CancelTimer, type Clock, describeError } from '#broker/base'
+import { LoginRefusedError } from '#broker/client'
 import type { ConnectionId } from '#contract/values'
-import type { LocalConnection } from '../../engines/cluster/view/local-connection.ts'
+import type { LocalConnection } from '../../engines/cluster/index.ts'
 import type { ConnectionStates } from './connection-states.ts'
 import {
   createConnectedState,

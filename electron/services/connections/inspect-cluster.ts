@@ -1,12 +1,12 @@
 /** The steps of a connection test that query the cluster. */
-import { KafkaClient, KafkaError } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { SECOND_MS } from '#broker/base/units'
+
+import { type Clock, SECOND_MS } from '#broker/base'
+import { KafkaClient } from '#broker/client'
+import { errorNameOf, KafkaError } from '#broker/protocol'
 import { describeCluster } from '#broker/protocol/generated/describe-cluster'
 import { describeConfigs } from '#broker/protocol/generated/describe-configs'
 import { describeQuorum } from '#broker/protocol/generated/describe-quorum'
-import { errorNameOf } from '#broker/protocol/kafka-error'
-import { Rights } from '../../engines/cluster/rights/rights.ts'
+import { Rights } from '../../engines/cluster/index.ts'
 import { STEP_TIMEOUT_MS, type StepContext, type StepResult } from './connection-steps.ts'
 
 interface RequestOptions {

@@ -1,9 +1,9 @@
 /** What the `connections` service needs, and what it knows about a connection that is in use. */
-import { type Admin, type ClientAccess, type KafkaClientOptions, KafkaError } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import type { Logger } from '#broker/base/logger'
-import type { BrokerStates } from '#broker/client/health/broker-states'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
+
+import type { Clock, Logger } from '#broker/base'
+import type { Admin, BrokerStates, ClientAccess, KafkaClientOptions } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
+import type { HttpEndpoint } from '#broker/system'
 import {
   type ConnectionProfile,
   type ConnectionState,
@@ -11,10 +11,13 @@ import {
 } from '#contract/app/connections'
 import type { MaskingRules } from '#contract/app/settings'
 import type { ConnectionId } from '#contract/values'
-import type { KeptBatches } from '../../engines/cluster/fetching/kept-batches.ts'
-import type { RecordActivity, RecordAhead } from '../../engines/cluster/view/cluster-access.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import type { LocalConnection } from '../../engines/cluster/view/local-connection.ts'
+import type {
+  ClusterView,
+  KeptBatches,
+  LocalConnection,
+  RecordActivity,
+  RecordAhead,
+} from '../../engines/cluster/index.ts'
 import type { ProfileStore } from '../../store/profile-store.ts'
 import type { SecretStore } from '../../store/secret-store.ts'
 import type { BrokerAddress } from './diagnose-brokers.ts'

@@ -1,8 +1,7 @@
 /** Saves connections with their secrets. */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { forgetAccessTokens } from '#broker/system/http/access-token'
-import { resumeLogins } from '#broker/system/http/cancelled-logins'
+import { forgetAccessTokens, resumeLogins } from '#broker/system'
 import type { ConnectionInput, ConnectionProfile } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
 import { ConnectionId, isLocalId } from '#contract/values'

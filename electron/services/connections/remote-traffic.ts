@@ -1,9 +1,8 @@
 /** Adds up the traffic that all threads have with one remote cluster, and passes orders to their links. */
 import { randomUUID } from 'node:crypto'
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import type { ConnectionTraffic, TrafficCount, TrafficPurpose } from '#contract/types/traffic'
-import { Link, type LinkOrder } from '../../engines/cluster/view/link.ts'
-import { addTraffic, openLinkChannel } from '../../engines/cluster/view/thread-links.ts'
+import { addTraffic, Link, type LinkOrder, openLinkChannel } from '../../engines/cluster/index.ts'
 
 const MINUTE_SECONDS = 60
 const NONE: TrafficCount = { requestCount: 0, sizeBytes: 0 }

@@ -1,8 +1,6 @@
 import { z } from 'zod'
-import { type ClientAccess, systemRuntime } from '#broker'
-import { forgetAccessTokens } from '#broker/system/http/access-token'
-import { resumeLogins } from '#broker/system/http/cancelled-logins'
-import { requestAccessToken } from '#broker/system/http/http-client'
+import type { ClientAccess } from '#broker/client'
+import { forgetAccessTokens, requestAccessToken, resumeLogins, systemRuntime } from '#broker/system'
 import type { KubernetesSettings } from '#contract/types/kubernetes'
 import { readWithKubectl } from './kubernetes/kubectl.ts'
 

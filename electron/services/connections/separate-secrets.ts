@@ -1,5 +1,5 @@
 import { unescape } from 'node:querystring'
-import { splitUrls } from '#broker/model/split-urls'
+import { splitUrls } from '#broker/model'
 import type { ConnectionInput } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
 

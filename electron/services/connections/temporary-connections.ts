@@ -3,7 +3,7 @@
  * `#` and a hash of the settings: the activity log shows the label, and the hash separates two sets of credentials.
  */
 import { createHash } from 'node:crypto'
-import { BoundedCache } from '#broker/base/bounded-cache'
+import { BoundedCache } from '#broker/base'
 import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/app/connections'
 import { GuardMode, splitConnectUrls } from '#contract/app/connections'
 import { ConnectionId, LOCAL_CONNECTION_ID, OTHER_LOGIN_MARK } from '#contract/values'

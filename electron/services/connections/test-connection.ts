@@ -4,18 +4,18 @@
  */
 
 import { z } from 'zod'
-import { type ClientAccess, createSecuredNetwork, KafkaClient, KafkaError } from '#broker'
-import { countOf } from '#broker/base/count-of'
-import { describeError } from '#broker/base/logger'
-import { NetworkError } from '#broker/base/network'
-import { DAY_MS, MINUTE_MS } from '#broker/base/units'
-import { describeAwsSource } from '#broker/client/connection/aws-credentials'
-import { listSubjects } from '#broker/client/registry/list-subjects'
-import { asSentence } from '#broker/data/text/sentence'
-import { splitUrls } from '#broker/model/split-urls'
-import { forgetAccessTokens } from '#broker/system/http/access-token'
-import { requestAccessToken } from '#broker/system/http/http-client'
-import type { TokenSource } from '#broker/system/http/token-source'
+import { countOf, DAY_MS, describeError, MINUTE_MS, NetworkError } from '#broker/base'
+import {
+  type ClientAccess,
+  createSecuredNetwork,
+  describeAwsSource,
+  KafkaClient,
+  listSubjects,
+} from '#broker/client'
+import { asSentence } from '#broker/data'
+import { splitUrls } from '#broker/model'
+import { KafkaError } from '#broker/protocol'
+import { forgetAccessTokens, requestAccessToken, type TokenSource } from '#broker/system'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
@@ -24,10 +24,8 @@ import {
 } from '#contract/app/connections'
 import type { SuppliedSetting, TestStep } from '#contract/types/connection-checks'
 import { describeSuppliedSettings } from '#logic/client-config/supplied-settings'
-import { ConnectClient } from '../../engines/cluster/connect/connect-client.ts'
-import { EngineClient } from '../../engines/cluster/streaming/engine-client.ts'
-import { type ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
-import { openRegistry } from '../../engines/decode/open-registry.ts'
+import { type ClusterAddress, ConnectClient, EngineClient } from '../../engines/cluster/index.ts'
+import { openRegistry } from '../../engines/decode/index.ts'
 import {
   buildClientAccess,
   buildConnectEndpoints,

@@ -1,20 +1,19 @@
 /** The life of one copy: it starts runs in the worker thread, retries after outages, and reports to the job list. */
 
-import { backoffMs } from '#broker/base/backoff'
-import { ChangeNotifier } from '#broker/base/change-notifier'
-import type { Clock } from '#broker/base/clock'
-import { describeError, type Logger } from '#broker/base/logger'
-import { plural } from '#broker/data/text/format-number'
-import { asSentence } from '#broker/data/text/sentence'
-import { MAX_OUTAGE_MS } from '#broker/system/http/wait-out-outage'
-import { systemRandom } from '#broker/system/runtime/system-random'
+import { backoffMs, ChangeNotifier, type Clock, describeError, type Logger } from '#broker/base'
+import { asSentence, plural } from '#broker/data'
+import { MAX_OUTAGE_MS, systemRandom } from '#broker/system'
 import { listMessages } from '#contract/caveat'
 import { AppError, type Choice, listChoices } from '#contract/errors'
 import { type Copy, type CopyProgress, CopyRemedy, type CopyState, FileSource } from '#contract/kafka/copy'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { applyWriteChoice } from '#logic/copies/apply-choice'
-import { checkpointPath, createFirstCheckpoint } from '../../engines/copy/checkpoint.ts'
-import type { PlanCall, workerContract } from '../../engines/copy/worker-contract.ts'
+import {
+  checkpointPath,
+  createFirstCheckpoint,
+  type PlanCall,
+  type workerContract,
+} from '../../engines/copy/index.ts'
 import type { JobContext, JobRunner } from '../../runtime/job-runner.ts'
 import type { ServiceThread } from '../../runtime/service-thread.ts'
 import type { CopyStore, StoredCopy } from './copy-store.ts'

@@ -4,13 +4,18 @@ import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import type { Logger } from '#broker/base/logger'
-import { DataDirectoryError, lockDirectory } from '#broker/system/files/directory-lock'
+import type { Logger } from '#broker/base'
+import { DataDirectoryError, lockDirectory } from '#broker/system'
 import { MaskingRules } from '#contract/app/settings'
 import { AppError } from '#contract/errors'
 import { Copy } from '#contract/kafka/copy'
-import { checkpointPath, createFirstCheckpoint, openCheckpoints } from '../../engines/copy/checkpoint.ts'
-import { Decisions, ResolvedSpec } from '../../engines/copy/worker-contract.ts'
+import {
+  checkpointPath,
+  createFirstCheckpoint,
+  Decisions,
+  openCheckpoints,
+  ResolvedSpec,
+} from '../../engines/copy/index.ts'
 import { toFileError } from '../../runtime/file-error.ts'
 import { JsonStore } from '../../store/json-store.ts'
 import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'

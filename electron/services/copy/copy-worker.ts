@@ -1,14 +1,9 @@
 /** The entry point of the worker thread that plans and runs copies. */
 
-import { MAX_OUTAGE_MS } from '#broker/system/http/wait-out-outage'
-import { runWorker } from '#broker/system/threads/run-worker'
+import { MAX_OUTAGE_MS, runWorker } from '#broker/system'
 import type { ImplementsArea } from '#contract/define'
-import { toAppError, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import { Outage } from '../../engines/cluster/view/outage.ts'
-import { Clients } from '../../engines/copy/open-source.ts'
-import { planCopy } from '../../engines/copy/plan/plan-copy.ts'
-import { CopyRun } from '../../engines/copy/run-copy.ts'
-import { workerContract } from '../../engines/copy/worker-contract.ts'
+import { Outage, toAppError, withAppErrors } from '../../engines/cluster/index.ts'
+import { Clients, CopyRun, planCopy, workerContract } from '../../engines/copy/index.ts'
 import { servePort } from '../../runtime/serve-port.ts'
 
 await runWorker(async (_data: null, port) => {

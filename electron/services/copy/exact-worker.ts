@@ -1,20 +1,21 @@
 /** The entry point of the worker thread that plans, previews and writes exact copies. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { describeError } from '#broker/base/logger'
-import { HOUR_MS } from '#broker/base/units'
-import { DataError } from '#broker/data/serde/model/data-error'
-import { runWorker } from '#broker/system/threads/run-worker'
+import { BoundedCache, describeError, HOUR_MS } from '#broker/base'
+import { DataError } from '#broker/data/serde'
+import { runWorker } from '#broker/system'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { ThreadClient } from '../../engines/cluster/view/client-cache.ts'
-import { type ClusterAddress, toAppError } from '../../engines/cluster/view/cluster-access.ts'
-import { Outage } from '../../engines/cluster/view/outage.ts'
-import { exactContract, MAX_PLANS } from '../../engines/copy/exact/exact-copy-contract.ts'
-import { type Plan, planExactCopy } from '../../engines/copy/exact/plan-exact-copy.ts'
-import { previewMasking, runExactCopy } from '../../engines/copy/exact/run-exact-copy.ts'
-import { countOffsets } from '../../engines/copy/exact/search-period.ts'
-import type { Reading } from '../../engines/copy/exact/source-log.ts'
+import { type ClusterAddress, Outage, ThreadClient, toAppError } from '../../engines/cluster/index.ts'
+import {
+  countOffsets,
+  exactContract,
+  MAX_PLANS,
+  type Plan,
+  planExactCopy,
+  previewMasking,
+  type Reading,
+  runExactCopy,
+} from '../../engines/copy/index.ts'
 import { servePort } from '../../runtime/serve-port.ts'
 
 const PROGRESS_INTERVAL_MS = 100

@@ -1,5 +1,5 @@
 /** Version 3 of a stored copy: its plan names the topic, and can have several classes of Spring. */
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf } from '#broker/base'
 
 export function migrateWritePlan(stored: unknown): unknown {
   const { spec, decisions } = fieldsOf(stored)

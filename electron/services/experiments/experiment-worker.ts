@@ -1,6 +1,6 @@
 /** The thread of one run. The nodes of its cluster are its child threads, so they end with it. */
-import { describeError } from '#broker/base/logger'
-import { runWorker } from '#broker/system/threads/run-worker'
+import { describeError } from '#broker/base'
+import { runWorker } from '#broker/system'
 import type { RunResult } from '#contract/kafka/experiments'
 import { type RunProgress, type RunRequest, runLoad } from './run-load.ts'
 

@@ -1,5 +1,5 @@
 /** The faults of an experiment. Broker 1 leads the partition, and the brokers 2 and 3 follow. */
-import type { LocalCluster } from '#broker'
+import type { LocalCluster } from '#broker/server'
 import type { Fault } from '#contract/kafka/experiments'
 
 interface FaultPlan {

@@ -1,8 +1,11 @@
 /** One run of an experiment: starts a cluster, writes through the fault, heals the cluster and counts the records. */
-import { type KafkaClient, KafkaError, startCluster, systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
-import { SECOND_MS } from '#broker/base/units'
+
+import { delay, SECOND_MS } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { startCluster } from '#broker/launch'
+import { KafkaError } from '#broker/protocol'
 import { metadata as metadataApi } from '#broker/protocol/generated/metadata'
+import { systemRuntime } from '#broker/system'
 import type { Experiment, Load, RunResult } from '#contract/kafka/experiments'
 import { countRecords, findOutages } from './count-records.ts'
 import { FAULTS, heal } from './faults.ts'

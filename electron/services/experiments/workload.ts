@@ -1,8 +1,9 @@
 /** A producer that writes numbered records at a fixed rate, and a consumer that follows it. */
-import { KafkaClient, KafkaError, type Producer, systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { SECOND_MS } from '#broker/base/units'
+
+import { delay, describeError, SECOND_MS } from '#broker/base'
+import { KafkaClient, type Producer } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import type { Load } from '#contract/kafka/experiments'
 import type { TrackedRecord } from './count-records.ts'
 

@@ -1,6 +1,6 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
 
-import type { Application } from '#broker/model/applications/application'
+import type { Application } from '#broker/model'
 import { COPY_ID_PREFIX } from '#contract/kafka/copy'
 import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/kafka/flow'
 import type { GroupDetail } from '#contract/kafka/groups'
@@ -9,8 +9,13 @@ import { queryNameOf } from '#contract/kafka/ksql'
 import { VERDICT_LABELS } from '#contract/types/verdict'
 import { capitalize } from '#logic/health/forecast-text'
 import { findQueryProblem, findStreamsProblem, type QueryHealth } from '#logic/health/workload-problems'
-import { findOwnerByName, listPrefixes, STREAMS_TOPIC } from '../../engines/cluster/owners/owners.ts'
-import type { GroupTraffic, Traffic } from '../../engines/cluster/view/traffic.ts'
+import {
+  findOwnerByName,
+  type GroupTraffic,
+  listPrefixes,
+  STREAMS_TOPIC,
+  type Traffic,
+} from '../../engines/cluster/index.ts'
 import type { FlowConnector, FlowProducer } from './read-sources.ts'
 
 export interface FlowFacts {

@@ -5,17 +5,20 @@
  * the map out in a web worker.
  */
 
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import type { AppServices } from '#contract'
 import { toFailureCaveat } from '#contract/caveat'
 import type { FlowMap } from '#contract/kafka/flow'
 import { isPlumbing } from '#contract/kafka/topics'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAndConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
-import { toAppError, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import type { ReachableLab } from '../../engines/cluster/view/reachable-lab.ts'
-import type { Traffic } from '../../engines/cluster/view/traffic.ts'
+import {
+  type ClusterAndConnectAccess,
+  type ReachableLab,
+  type Traffic,
+  toAppError,
+  withAppErrors,
+} from '../../engines/cluster/index.ts'
 import { SlowSources } from '../../runtime/slow-sources.ts'
 import { buildMap, type FlowFacts } from './build-map.ts'
 import { markFindings } from './mark-findings.ts'

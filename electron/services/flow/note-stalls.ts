@@ -1,6 +1,6 @@
 /** Says that a trace is waiting if it makes no progress, as when the link drops before any read has begun. */
 
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import type { TraceEvent } from '#contract/kafka/flow'
 
 const STALL_MS = 5_000

@@ -3,10 +3,10 @@
  * cost bytes, so a few are read at a time. Both kinds are read side by side with half of the bytes each, so that neither can
  * keep the other from being read.
  */
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import type { ScanRange } from '#contract/kafka/messages'
 import type { SearchBudget } from '#contract/types/search-plan'
-import { countOffsets } from '../../engines/read/scan-ranges.ts'
+import { countOffsets } from '../../engines/read/index.ts'
 
 /** The share of a topic in one round. A smaller one is not worth a request, and a larger one delays the other topics. */
 const SHARE_LIMITS = { minBytes: MIB, maxBytes: 256 * MIB, minMs: 200, maxMs: 15_000 }

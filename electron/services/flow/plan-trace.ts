@@ -1,13 +1,10 @@
 /** Finds the offsets that a trace must read. It reads no record. */
 
-import { partitionKey } from '#broker/base/partition-key'
-import type { Runtime } from '#broker/base/runtime'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { partitionKey, type Runtime } from '#broker/base'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol'
 import type { ScanRange } from '#contract/kafka/messages'
-import { readOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
-import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
-import type { OffsetSource } from '../../engines/cluster/view/outage.ts'
-import { withoutPartitionWait, withPartitionWait } from '../../engines/read/await-partitions.ts'
+import { formatItemError, type OffsetSource, readOffsets } from '../../engines/cluster/index.ts'
+import { withoutPartitionWait, withPartitionWait } from '../../engines/read/index.ts'
 
 export interface PlannedTopic {
   readonly topic: string

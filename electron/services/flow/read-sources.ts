@@ -1,16 +1,18 @@
 /** Reads the connectors and the producers of a cluster, with their topics. */
 
-import { asSentence } from '#broker/data/text/sentence'
+import { asSentence } from '#broker/data'
 import { MirrorNames } from '#broker/ecosystem/connect/index'
 import type { AppServices } from '#contract'
 import { incomplete, selectCaveats, toFailureCaveat, type WithCaveats } from '#contract/caveat'
 import type { ConnectorConfig } from '#contract/kafka/connect'
 import type { FlowProblem } from '#contract/kafka/flow'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAndConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
-import { listWorkloads } from '../../engines/cluster/connect/list-workloads.ts'
-import { readWrittenTopics } from '../../engines/cluster/connect/read-written-topics.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import {
+  type ClusterAndConnectAccess,
+  type ClusterView,
+  listWorkloads,
+  readWrittenTopics,
+} from '../../engines/cluster/index.ts'
 
 export interface FlowConnector {
   readonly name: string

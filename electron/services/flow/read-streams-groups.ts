@@ -1,5 +1,5 @@
-import type { GroupDescription, KafkaClient } from '#broker'
-import { COORDINATOR_TIMEOUT_MS } from '../../engines/cluster/offsets/group-offsets.ts'
+import type { GroupDescription, KafkaClient } from '#broker/client'
+import { COORDINATOR_TIMEOUT_MS } from '../../engines/cluster/index.ts'
 
 /** Describes the Streams groups (KIP-1071) of the brokers that answer. A group that cannot be read has an error. */
 export async function readStreamsGroups(

@@ -12,14 +12,10 @@
  * those whose broker stops answering for the rest of a round.
  */
 
-import { systemRuntime } from '#broker'
-import { assert } from '#broker/base/assert'
-import { countOf } from '#broker/base/count-of'
-import { clampInt64 } from '#broker/base/int64'
-import { describeError } from '#broker/base/logger'
-import type { Runtime } from '#broker/base/runtime'
-import { SilentBrokerError } from '#broker/client/failures'
-import { asSentence } from '#broker/data/text/sentence'
+import { assert, clampInt64, countOf, describeError, type Runtime } from '#broker/base'
+import { SilentBrokerError } from '#broker/client'
+import { asSentence } from '#broker/data'
+import { systemRuntime } from '#broker/system'
 import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats, selectCaveats, toFailureCaveat } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/kafka/flow'
@@ -27,14 +23,20 @@ import { type ReadEvent, type ScanInput } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { SEARCH_BUDGET, type SearchBudget } from '#contract/types/search-plan'
 import { toScanOrder } from '#logic/records/scan-order'
-import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
-import { Outage } from '../../engines/cluster/view/outage.ts'
-import type { Traffic } from '../../engines/cluster/view/traffic.ts'
-import { describeAwaited, describeUnreadable } from '../../engines/read/omissions.ts'
-import { countOffsets } from '../../engines/read/scan-ranges.ts'
-import type { TopicEvent } from '../../engines/read/topic-events.ts'
+import {
+  type ClusterView,
+  COORDINATOR_TIMEOUT_MS,
+  Outage,
+  readGroupsWithOffsets,
+  type Traffic,
+  withFollowers,
+} from '../../engines/cluster/index.ts'
+import {
+  countOffsets,
+  describeAwaited,
+  describeUnreadable,
+  type TopicEvent,
+} from '../../engines/read/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { watchValue } from '../../runtime/watch.ts'
 import { noteStalls } from './note-stalls.ts'

@@ -3,9 +3,7 @@
  * the matches that are chance: `order-104` is not in `order-1042`, and the order 5 is not every quantity of 5.
  */
 
-import { ValueView } from '#broker/data/paths/value-view'
-import { openEnvelope } from '#broker/data/paths/wrappers'
-import { showsMask } from '#broker/data/text/mask'
+import { openEnvelope, showsMask, ValueView } from '#broker/data'
 import type { TracedRecord } from '#contract/kafka/flow'
 import type { WholeRecord } from '#contract/kafka/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'

@@ -1,17 +1,23 @@
 /** Deletes a group. Its undo commits the offsets again. */
-import type { Clock } from '#broker/base/clock'
-import { int64FromJson } from '#broker/base/int64'
+import { type Clock, int64FromJson } from '#broker/base'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { sentOnce } from '../../engines/change/carry-out.ts'
-import { readIdentities } from '../../engines/change/identity.ts'
-import { runCheckedRequest } from '../../engines/change/logged-change.ts'
-import { combineErrors, requireApplied } from '../../engines/change/outcome.ts'
-import { formatCommittedOffsets } from '../../engines/change/read-back.ts'
-import { toOffsetsChange, toSavedOffsets } from '../../engines/cluster/offsets/change-offsets.ts'
-import { readPositions } from '../../engines/cluster/offsets/group-positions.ts'
-import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
-import { type ClusterAccess, formatKafkaCommand } from '../../engines/cluster/view/cluster-access.ts'
+import {
+  combineErrors,
+  formatCommittedOffsets,
+  readIdentities,
+  requireApplied,
+  runCheckedRequest,
+  sentOnce,
+} from '../../engines/change/index.ts'
+import {
+  type ClusterAccess,
+  formatKafkaCommand,
+  isRefusal,
+  readPositions,
+  toOffsetsChange,
+  toSavedOffsets,
+} from '../../engines/cluster/index.ts'
 
 const HIDDEN_TOPICS_CAVEAT =
   'If the group had offsets in topics that your user could not see, those are not restored.'

@@ -1,33 +1,30 @@
 /** Reads one group with its members, assignments, committed offsets and lag. */
 
-import type { GroupDescription } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { int64ToJson } from '#broker/base/int64'
-import { partitionKey } from '#broker/base/partition-key'
+import { type Clock, int64ToJson, partitionKey } from '#broker/base'
+import type { GroupDescription } from '#broker/client'
 import { explainCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { withDoubt } from '#contract/figure'
 import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#contract/kafka/groups'
 import { sumPartitionLags } from '#logic/health/lag'
 import {
+  type ClusterView,
   COORDINATOR_TIMEOUT_MS,
   computeLag,
-  readGroupsWithOffsets,
-} from '../../engines/cluster/offsets/group-offsets.ts'
-import { findLagParts } from '../../engines/cluster/offsets/lag-parts.ts'
-import {
   describeLoggedGroups,
+  describeUnreadPartitions,
   explainLoggedLag,
+  findLagParts,
+  findSubscribedTopics,
+  formatItemError,
   isLogged,
+  listUncommitted,
+  readGroupsWithOffsets,
+  readRangesWith,
+  readTopicsOf,
+  withFollowers,
   withLoggedGroups,
-} from '../../engines/cluster/offsets/logged-groups.ts'
-import { readRangesWith } from '../../engines/cluster/offsets/read-offsets.ts'
-import { findSubscribedTopics } from '../../engines/cluster/offsets/subscriptions.ts'
-import { listUncommitted, readTopicsOf } from '../../engines/cluster/offsets/uncommitted.ts'
-import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
-import { describeUnreadPartitions } from '../../engines/cluster/view/result-caveats.ts'
+} from '../../engines/cluster/index.ts'
 
 /** The state that Kafka reports for a group that does not exist. */
 const UNKNOWN_GROUP_STATE = 'Dead'

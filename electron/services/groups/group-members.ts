@@ -3,18 +3,21 @@
  * records, with the formats and masks of any other read. It leaves when its caller ends.
  */
 import { randomUUID } from 'node:crypto'
-import { type Consumer, KafkaError, type TopicPartition } from '#broker'
-import { ChangeNotifier } from '#broker/base/change-notifier'
-import type { CancelTimer, Clock } from '#broker/base/clock'
-import { partitionKey, partitionName } from '#broker/base/partition-key'
+import { type CancelTimer, ChangeNotifier, type Clock, partitionKey, partitionName } from '#broker/base'
+import type { Consumer, TopicPartition } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { MemberOffset } from '#contract/kafka/groups'
-import { formatCommittedOffsets } from '../../engines/change/read-back.ts'
-import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
-import { type ClusterAccess, toAppError, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import { fetchTopicMetadata } from '../../engines/read/scan-ranges.ts'
+import { formatCommittedOffsets } from '../../engines/change/index.ts'
+import {
+  type ClusterAccess,
+  readStartAndEndOffsets,
+  toAppError,
+  withAppErrors,
+} from '../../engines/cluster/index.ts'
+import { fetchTopicMetadata } from '../../engines/read/index.ts'
 
 type Service = Pick<AppServices['groups'], 'join' | 'assignments' | 'commit'>
 type AssignedPartition = TopicPartition & { readonly committed: { readonly offset: number } | null }

@@ -1,8 +1,8 @@
 /** The `groups` service: lists groups, reads the statistics of selected groups, and describes or deletes one group. */
 
-import type { TopicPartition } from '#broker'
-import { type Clock, delay } from '#broker/base/clock'
-import { asSentence } from '#broker/data/text/sentence'
+import { type Clock, delay } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
+import { asSentence } from '#broker/data'
 import type { AppServices } from '#contract'
 import { type Caveat, explainCaveats, incomplete, toFailureCaveat } from '#contract/caveat'
 import { unknownFigure, withDoubt } from '#contract/figure'
@@ -10,31 +10,26 @@ import type { GroupSummary } from '#contract/kafka/groups'
 import { computeGroupDetailMs } from '#logic/connections/refresh-pace'
 import { UNKNOWN_LAG_REASON } from '#logic/health/lag'
 import {
-  COORDINATOR_TIMEOUT_MS,
-  findWorstTopic,
-  readGroupsWithOffsets,
-} from '../../engines/cluster/offsets/group-offsets.ts'
-import {
-  describeLoggedGroups,
-  explainLoggedLag,
-  isLogged,
-  readLoggedGroups,
-  withLoggedGroups,
-} from '../../engines/cluster/offsets/logged-groups.ts'
-import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
-import { findSubscribedTopics } from '../../engines/cluster/offsets/subscriptions.ts'
-import {
   type ClusterAccess,
+  type ClusterView,
+  COORDINATOR_TIMEOUT_MS,
+  describeLoggedGroups,
+  describeSilentCoordinators,
+  explainLoggedLag,
+  findSubscribedTopics,
+  findWorstTopic,
   formatItemError,
-  toAppError,
-  withAppErrors,
-} from '../../engines/cluster/view/cluster-access.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import {
+  isLogged,
   isOfflineCoordinator,
   listGroupsOfAllCoordinators,
-} from '../../engines/cluster/view/missing-coordinators.ts'
-import { describeSilentCoordinators, namePartitions } from '../../engines/cluster/view/result-caveats.ts'
+  namePartitions,
+  readGroupsWithOffsets,
+  readLags,
+  readLoggedGroups,
+  toAppError,
+  withAppErrors,
+  withLoggedGroups,
+} from '../../engines/cluster/index.ts'
 import { deleteGroup } from './delete-group.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
 import { createGroupMembers } from './group-members.ts'

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'

@@ -1,17 +1,13 @@
 /** Failures that leave every broker up and every partition with a leader. */
 
-import { KafkaError } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { describeKafkaLack } from '#broker/client/abilities'
-import { formatNames } from '#broker/data/text/format-names'
-import { plural } from '#broker/data/text/format-number'
-import { asSentence } from '#broker/data/text/sentence'
+import { type Clock, describeError } from '#broker/base'
+import { describeKafkaLack } from '#broker/client'
+import { asSentence, formatNames, plural } from '#broker/data'
+import { KafkaError } from '#broker/protocol'
 import { advice, type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/kafka/health'
 import { REASSIGNMENT_ID } from '#logic/health/attention'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { readController } from '../../engines/cluster/view/read-controller.ts'
+import { type ClusterView, readController } from '../../engines/cluster/index.ts'
 
 /** The first request finds a healthy controller. Both together last longer than an election. */
 const CONTROLLER_TIMEOUTS_MS = [1_500, 2_500] as const

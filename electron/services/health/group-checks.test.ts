@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import { type KafkaClient, KafkaError } from '#broker'
+import type { KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { findGroupProblems } from './group-checks.ts'
 
 // The cast is safe, because the check calls only the methods that each test defines.

@@ -1,13 +1,16 @@
 /** Groups that have members and little lag, but do not work: Streams groups that wait, and share groups that drop dead letters. */
 
-import type { Admin, KafkaClient, KafkaError } from '#broker'
-import { asSentence } from '#broker/data/text/sentence'
+import type { Admin, KafkaClient } from '#broker/client'
+import { asSentence } from '#broker/data'
+import type { KafkaError } from '#broker/protocol'
 import { mergeCaveats, toFailureCaveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/kafka/health'
 import { findStreamsProblem } from '#logic/health/workload-problems'
-import { COORDINATOR_TIMEOUT_MS } from '../../engines/cluster/offsets/group-offsets.ts'
-import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
-import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
+import {
+  COORDINATOR_TIMEOUT_MS,
+  isRefusal,
+  listGroupsOfAllCoordinators,
+} from '../../engines/cluster/index.ts'
 import type { Findings } from './cluster-checks.ts'
 
 type Problem = Omit<AttentionItem, 'since'>

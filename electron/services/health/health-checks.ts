@@ -1,10 +1,7 @@
 /** What each feature contributes to the health of a cluster. A new feature adds a check to `HEALTH_CHECKS`. */
 
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { HOUR_MS } from '#broker/base/units'
-import { formatRate } from '#broker/data/text/format-bytes'
-import { asSentence } from '#broker/data/text/sentence'
+import { type Clock, describeError, HOUR_MS } from '#broker/base'
+import { asSentence, formatRate } from '#broker/data'
 import type { AppServices } from '#contract'
 import { type Caveat, toFailureCaveat } from '#contract/caveat'
 import type { BalanceRun } from '#contract/kafka/balancer'
@@ -14,10 +11,13 @@ import { queryNameOf } from '#contract/kafka/ksql'
 import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { DEAD_LETTER_TOPIC_PATTERN, findQueryProblem, findStoppedSide } from '#logic/health/workload-problems'
-import { listWorkloads } from '../../engines/cluster/connect/list-workloads.ts'
-import { findRunningServices, type ServiceSources } from '../../engines/cluster/owners/running-services.ts'
-import type { ReachableLab } from '../../engines/cluster/view/reachable-lab.ts'
-import type { Traffic } from '../../engines/cluster/view/traffic.ts'
+import {
+  findRunningServices,
+  listWorkloads,
+  type ReachableLab,
+  type ServiceSources,
+  type Traffic,
+} from '../../engines/cluster/index.ts'
 import {
   findMissingController,
   findReassignments,

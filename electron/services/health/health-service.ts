@@ -6,7 +6,7 @@ import type { GroupStats } from '#contract/kafka/history'
 import { type ConnectionId, fromAssistantId, isLocalId } from '#contract/values'
 import { findAttentionItems, findUnknownDelays } from '#logic/health/attention'
 import { downControllersIfQuorumLost, markDownBrokers } from '#logic/health/down-nodes'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
 import { SlowSources } from '../../runtime/slow-sources.ts'
 import {
   BROKER_CHECKS,

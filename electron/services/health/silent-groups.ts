@@ -1,11 +1,14 @@
 /** The groups of a coordinator that does not answer have no samples and no verdict, so health reports their lag itself. */
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import { formatFigure, numberOf, withDoubt } from '#contract/figure'
 import type { AttentionItem } from '#contract/kafka/health'
 import { toGroupItemId, toSilentItemId } from '#logic/health/attention'
-import { explainLoggedLag, readLoggedGroups } from '../../engines/cluster/offsets/logged-groups.ts'
-import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import {
+  type ClusterView,
+  explainLoggedLag,
+  readLags,
+  readLoggedGroups,
+} from '../../engines/cluster/index.ts'
 
 const MAX_LISTED_GROUPS = 3
 

@@ -1,10 +1,8 @@
 /** Tells how old the next record of a group is at least. It needs only the right to describe the topic. */
 
-import type { TopicPartition } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
-import { MINUTE_MS } from '#broker/base/units'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
+import { MINUTE_MS, partitionKey } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
+import { type ClusterView, withFollowers } from '../../engines/cluster/index.ts'
 
 /** Each costs one request to each leader. */
 const AGES_MS = [1, 5, 15, 30, 60, 120, 240, 480, 1_440, 10_080].map((minutes) => minutes * MINUTE_MS)

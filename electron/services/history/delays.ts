@@ -3,13 +3,14 @@
  * request, and tell when a record arrived, whatever its producer says. Its timestamp counts where they do not tell, and
  * for a group that does not advance.
  */
-import { KafkaError, type TopicPartition } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
+
+import { partitionKey } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { exactFigure, type Figure, unknownFigure, withDoubt } from '#contract/figure'
 import type { ConnectionId } from '#contract/values'
 import { BEHIND_SECONDS, countLogOffsets, UNKNOWN_LAG_REASON } from '#logic/health/lag'
-import { findLagParts } from '../../engines/cluster/offsets/lag-parts.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+import { type ClusterView, findLagParts } from '../../engines/cluster/index.ts'
 import type { HistoryStore, LagAge } from './history-store.ts'
 import { listCommitted, type OffsetsSnapshot } from './read-snapshot.ts'
 import { type RecordTime, readRecordTimes, type WaitingPosition } from './record-times.ts'

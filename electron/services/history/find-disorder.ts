@@ -3,12 +3,10 @@
  * time, so all records after the highest timestamp of a log fall into its hour. In an ordered log, the records that follow it have the same timestamp.
  */
 
-import { KafkaError, type TopicPartition } from '#broker'
-import { KIB } from '#broker/base/units'
-import { MAX_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import { LOOKUP_TIMEOUT_MS } from '../../engines/cluster/offsets/offsets-at-times.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
+import { KIB } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
+import { KafkaError, MAX_TIMESTAMP } from '#broker/protocol'
+import { type ClusterView, LOOKUP_TIMEOUT_MS, withFollowers } from '../../engines/cluster/index.ts'
 import { readNextRecords } from './read-next-records.ts'
 
 /** A bar is a peak if it has this many times the mean of the filled bars, of which there must be some. */

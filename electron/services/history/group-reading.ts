@@ -1,5 +1,5 @@
 /** What one snapshot shows of a group. */
-import type { UncommittedPartition } from '../../engines/cluster/offsets/uncommitted.ts'
+import type { UncommittedPartition } from '../../engines/cluster/index.ts'
 
 export interface SampledMember {
   readonly clientId: string

@@ -1,6 +1,6 @@
 /** Stores the samples of groups and topics in DuckDB. Times are stored as seconds since the epoch, to save space. */
 import pLimit from 'p-limit'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { MAX_MEMBER_SPANS } from '#contract/kafka/history'
 import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'

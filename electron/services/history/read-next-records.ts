@@ -1,12 +1,9 @@
 /** Fetches the next committed record of many positions together. */
 
-import { KafkaError, type RecordSource, type TopicPartition } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
-import { EARLIEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import { countRecords } from '../../engines/cluster/offsets/count-records.ts'
-import { readOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
+import { partitionKey } from '#broker/base'
+import type { RecordSource, TopicPartition } from '#broker/client'
+import { EARLIEST_TIMESTAMP, KafkaError } from '#broker/protocol'
+import { type ClusterView, countRecords, readOffsets, withFollowers } from '../../engines/cluster/index.ts'
 
 /** What a partition costs in a request and its response, beside its batches. */
 const PARTITION_BYTES = 128

@@ -1,26 +1,27 @@
 /** Reads the end offsets of all partitions, and the members and offsets of all groups of a cluster. */
 
-import type { KafkaClient, TopicPartition } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
-import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { partitionKey } from '#broker/base'
+import type { KafkaClient, TopicPartition } from '#broker/client'
+import { LATEST_TIMESTAMP } from '#broker/protocol'
 import { type Caveat } from '#contract/caveat'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#logic/health/lag'
 import {
+  addOfflineCoordinators,
   computeLag,
+  findSubscribedTopics,
   type GroupWithOffsets,
+  listMemberTopics,
+  listUnreadGroups,
+  OFFSETS_TOPIC,
+  readEndOffsetsWith,
   readGroupsWithOffsets,
-} from '../../engines/cluster/offsets/group-offsets.ts'
-import { readEndOffsetsWith, STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
-import { findSubscribedTopics, listMemberTopics } from '../../engines/cluster/offsets/subscriptions.ts'
-import {
   readLogEnds,
   readUncommitted,
+  STATS_TIMEOUT_MS,
   type UncommittedPartition,
-} from '../../engines/cluster/offsets/uncommitted.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
-import { addOfflineCoordinators, OFFSETS_TOPIC } from '../../engines/cluster/view/missing-coordinators.ts'
-import { listUnreadGroups } from '../../engines/cluster/view/result-caveats.ts'
+  withFollowers,
+} from '../../engines/cluster/index.ts'
 import type { GroupPartitionSample, GroupReading } from './group-reading.ts'
 import type { GroupProgress } from './verdict/progress.ts'
 

@@ -1,15 +1,13 @@
 /** Reads the current rate of each topic, and the rate and lag of each group in each of its topics. */
 
-import { describeError } from '#broker/base/logger'
-import { partitionKey } from '#broker/base/partition-key'
-import { asSentence } from '#broker/data/text/sentence'
+import { describeError, partitionKey } from '#broker/base'
+import { asSentence } from '#broker/data'
 import type { AppServices } from '#contract'
 import { approximate, incomplete } from '#contract/caveat'
 import type { GroupStats } from '#contract/kafka/history'
 import type { ConnectionId } from '#contract/values'
 import { createRowRule } from '#logic/health/group-rows'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import type { Traffic } from '../../engines/cluster/view/traffic.ts'
+import type { ClusterView, Traffic } from '../../engines/cluster/index.ts'
 import { type HistoryDependencies, RATE_WINDOW_SECONDS } from './history-service.ts'
 import { readOffsetsSnapshot, sumSampledLags } from './read-snapshot.ts'
 import { CLUSTER_SERIES } from './snapshot-samples.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { KafkaError } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
+import { KafkaError } from '#broker/protocol'
 import { readWritten } from './read-written.ts'
 
 const START_MS = 1_000 * HOUR_MS + 20 * MINUTE_MS

@@ -5,21 +5,19 @@
  * one more with each new hour (`find-disorder.ts`).
  */
 
-import type { TopicPartition } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { partitionKey } from '#broker/base/partition-key'
-import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
+import { BoundedCache, HOUR_MS, MINUTE_MS, partitionKey } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
 import type { Written, WrittenTopic } from '#contract/types/written'
 import {
+  type ClusterView,
   findOffsetsAtTimes,
+  formatItemError,
   type ListedOffset,
+  readStartAndEndOffsets,
   samplePartitions,
-} from '../../engines/cluster/offsets/offsets-at-times.ts'
-import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
-import { toOperations } from '../../engines/cluster/rights/rights.ts'
-import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
+  toOperations,
+  withFollowers,
+} from '../../engines/cluster/index.ts'
 import { findDisorderedLogs } from './find-disorder.ts'
 
 const BAR_COUNT = 25

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { systemRuntime } from '#broker'
 import { HOUR_MS, KIB } from '#broker/base/units'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 import { Link } from '../../engines/cluster/view/link.ts'

@@ -2,12 +2,10 @@
  * Reads when the next record of a group was written. A broker sends at least one batch, so a remote cluster has a budget
  * of bytes. A group that stands still costs one batch. For one that moves, the time is interpolated until the next fetch.
  */
-import { KafkaError } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { partitionKey } from '#broker/base/partition-key'
-import { KIB, MIB, MINUTE_MS } from '#broker/base/units'
-import { toOperations } from '../../engines/cluster/rights/rights.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
+
+import { BoundedCache, KIB, MIB, MINUTE_MS, partitionKey } from '#broker/base'
+import { KafkaError } from '#broker/protocol'
+import { type ClusterView, toOperations } from '../../engines/cluster/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { boundAges } from './bound-ages.ts'
 import { type Position, readNextRecords, splitIntoRounds } from './read-next-records.ts'

@@ -3,13 +3,11 @@
  * is in demand: the whole cluster once in a round, or single groups, or nothing.
  */
 
-import type { KafkaClient } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import { describeError, type Logger } from '#broker/base/logger'
+import { BoundedCache, type Clock, describeError, type Logger } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import type { ConnectionId } from '#contract/values'
 import { computeDetailMs, nextRoundAtMs } from '#logic/connections/refresh-pace'
-import type { SampleScope } from '../../engines/cluster/view/demand.ts'
+import type { SampleScope } from '../../engines/cluster/index.ts'
 import type { SampledMember } from './group-reading.ts'
 import type { HistoryStore } from './history-store.ts'
 import { type OffsetsSnapshot, readGroupsSnapshot, readOffsetsSnapshot } from './read-snapshot.ts'

@@ -1,6 +1,6 @@
 /** Computes samples from two consecutive snapshots. A snapshot is one reading of all offsets and groups of a cluster. */
 
-import { partitionKey } from '#broker/base/partition-key'
+import { partitionKey } from '#broker/base'
 import type { GroupPartitionSample } from './group-reading.ts'
 import type { GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
 import { isLeftOver } from './verdict/membership.ts'

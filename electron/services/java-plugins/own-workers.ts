@@ -4,13 +4,14 @@ import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import pLimit from 'p-limit'
-import { type ConnectOptions, type HostedService, startConnect } from '#broker'
-import { describeError, type Logger } from '#broker/base/logger'
+import { describeError, type Logger } from '#broker/base'
+import type { ConnectOptions } from '#broker/ecosystem/connect/index'
+import type { HostedService } from '#broker/ecosystem/service'
+import { startConnect } from '#broker/launch'
 import type { ConnectionProfile } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import type { ConnectEndpoint } from '../../engines/cluster/connect/connect-client.ts'
-import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAccess, ConnectEndpoint } from '../../engines/cluster/index.ts'
 
 /** Each worker is a thread. */
 const MAX_WORKERS = 8

@@ -1,13 +1,12 @@
 /** Runs jobs (long-running tasks), reports their progress, and writes each finished job to the activity log. */
 import { randomUUID } from 'node:crypto'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { asSentence } from '#broker/data/text/sentence'
-import { Listeners } from '#broker/model/listeners'
+import { type Clock, describeError } from '#broker/base'
+import { asSentence } from '#broker/data'
+import { Listeners } from '#broker/model'
 import type { AppServices } from '#contract'
 import type { Job, JobProgress } from '#contract/app/jobs'
 import { AppError } from '#contract/errors'
-import type { RecordActivity } from '../../engines/cluster/view/cluster-access.ts'
+import type { RecordActivity } from '../../engines/cluster/index.ts'
 import type { JobContext, JobRunner, JobSpec } from '../../runtime/job-runner.ts'
 import { watchValue } from '../../runtime/watch.ts'
 

@@ -1,13 +1,13 @@
 /** Finds the streaming SQL server of a connection. For a connection that has none, the app runs one from its first use. */
 import { createHash, randomBytes } from 'node:crypto'
 import os from 'node:os'
-import { type KsqlOptions, startKsql } from '#broker'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
+import type { KsqlOptions } from '#broker/ecosystem/ksql/index'
+import { startKsql } from '#broker/launch'
+import type { HttpEndpoint } from '#broker/system'
 import type { ConnectionProfile } from '#contract/app/connections'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, fromAssistantId } from '#contract/values'
-import type { EngineService } from '../../engines/cluster/streaming/engine-client.ts'
-import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAccess, EngineService } from '../../engines/cluster/index.ts'
 
 /** Each server is a thread. */
 const MAX_SERVERS = 8

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { createClusterSettings } from '../../testing/cluster-settings-fixture.ts'
 import { ClusterHost } from './cluster-host.ts'

@@ -6,25 +6,21 @@
 import { randomUUID } from 'node:crypto'
 import path from 'node:path'
 import pLimit from 'p-limit'
+import { describeError, raceAbort, SECOND_MS } from '#broker/base'
+import type { ClientAccess, RegistryEndpoint } from '#broker/client'
+import { bootstrapOf, type DeploymentReport } from '#broker/launch'
+import { type KafkaRelease, Listeners } from '#broker/model'
 import {
-  type ClientAccess,
   type ClusterStall,
   describeLeftOutBrokers,
   isCutOffFromQuorum,
-  type KafkaRelease,
   type LocalCluster,
-} from '#broker'
-import { describeError } from '#broker/base/logger'
-import { raceAbort } from '#broker/base/race-abort'
-import { SECOND_MS } from '#broker/base/units'
-import type { RegistryEndpoint } from '#broker/client/registry/registry-client'
-import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
-import { Listeners } from '#broker/model/listeners'
-import { basicAuthorization, type HttpEndpoint } from '#broker/system/http/http-client'
+} from '#broker/server'
+import { basicAuthorization, type HttpEndpoint } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { PortClash, PortOwner } from '#contract/kafka/local-cluster'
-import type { WatchedNode } from '../../engines/cluster/view/watched-nodes.ts'
-import type { Deployment } from '../../engines/project/read-deployment.ts'
+import type { WatchedNode } from '../../engines/cluster/index.ts'
+import type { Deployment } from '../../engines/project/index.ts'
 import { ClusterRest, type RestOptions } from './cluster-rest.ts'
 import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
 import { HostedDemo, type HostedDemoOptions } from './hosted-demo.ts'

@@ -1,7 +1,8 @@
 /** Jobs that work on the data of a stopped cluster. A cluster runs one at a time. */
-import { DataDirectoryError } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { asSentence } from '#broker/data/text/sentence'
+
+import { describeError } from '#broker/base'
+import { asSentence } from '#broker/data'
+import { DataDirectoryError } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
 import type { JobContext, JobRunner } from '../../runtime/job-runner.ts'

@@ -5,10 +5,9 @@
  * `wake`, which also cancels a decision to rest that is still waiting for the cluster's answers.
  */
 
-import type { KafkaClient, LocalCluster } from '#broker'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
-import { SECOND_MS } from '#broker/base/units'
+import { assert, type Clock, SECOND_MS } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import type { LocalCluster } from '#broker/server'
 import { DEMO_CLIENT_IDS } from '#logic/demo-shop'
 
 /** Longer than the interval of most scrapers of metrics. */

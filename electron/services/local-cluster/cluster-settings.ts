@@ -1,5 +1,5 @@
 /** Where the settings of a local cluster are stored, and which settings it may have. */
-import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker'
+import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/model'
 import { AppError } from '#contract/errors'
 import type { LocalClusterSettings, PortOwner } from '#contract/kafka/local-cluster'
 import type { SettingsStore } from '../../store/settings-store.ts'

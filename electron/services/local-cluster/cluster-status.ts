@@ -1,7 +1,7 @@
 /** Converts the state of the supervisor for the UI. */
 import path from 'node:path'
-import type { LocalCluster } from '#broker'
-import type { DeploymentAccess } from '#broker/launch/deployment'
+import type { DeploymentAccess } from '#broker/launch'
+import type { LocalCluster } from '#broker/server'
 import type { LocalClusterStatus, LocalNode } from '#contract/kafka/local-cluster'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 

@@ -1,14 +1,13 @@
 /** The methods of the `exactCopy` service that start a local cluster from a `.loupe` file, and return it to that file. */
 import fs from 'node:fs'
-import { NEWEST_RELEASE } from '#broker'
-import { describeError } from '#broker/base/logger'
-import type { CopyFile } from '#broker/server/loupe-file/copy-file'
+import { describeError } from '#broker/base'
+import { NEWEST_RELEASE } from '#broker/model'
+import type { CopyFile } from '#broker/server'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/kafka/local-cluster'
 import type { ConnectionId } from '#contract/values'
-import type { RecordActivity } from '../../engines/cluster/view/cluster-access.ts'
-import { summarizeCopy } from '../../engines/cluster/view/summarize-copy.ts'
+import { type RecordActivity, summarizeCopy } from '../../engines/cluster/index.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
 
 type Methods = Pick<AppServices['exactCopy'], 'describe' | 'open' | 'origin' | 'startAgain'>

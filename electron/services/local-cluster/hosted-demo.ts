@@ -1,8 +1,8 @@
 /** Runs the demo data generator while it is enabled and its local cluster runs. */
-import type { LocalCluster } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { labOf } from '#broker/launch/labs'
-import { forgetClients } from '#broker/server/applications/control/create-lab'
+
+import { describeError } from '#broker/base'
+import { labOf } from '#broker/launch'
+import { forgetClients, type LocalCluster } from '#broker/server'
 import { AppError } from '#contract/errors'
 import type { DemoPreview, DemoService } from '#contract/kafka/local-cluster'
 import { isDemoClient } from '#logic/demo-shop'

@@ -1,15 +1,12 @@
 /** Runs the services beside the brokers of a local cluster, such as the schema registry. */
-import {
-  type ClusterServices,
-  type ConnectOptions,
-  containerAddressesOf,
-  type KsqlOptions,
-  type LocalCluster,
-  type RestProxyOptions,
-  type ServiceName,
-} from '#broker'
-import { describeError, type Logger } from '#broker/base/logger'
-import type { Deployment } from '../../engines/project/read-deployment.ts'
+
+import { describeError, type Logger } from '#broker/base'
+import type { ConnectOptions } from '#broker/ecosystem/connect/index'
+import type { KsqlOptions } from '#broker/ecosystem/ksql/index'
+import type { RestProxyOptions } from '#broker/ecosystem/rest-proxy/index'
+import { type ClusterServices, containerAddressesOf, type ServiceName } from '#broker/launch'
+import type { LocalCluster } from '#broker/server'
+import type { Deployment } from '../../engines/project/index.ts'
 import type { KeptPorts } from './kept-ports.ts'
 import { withPortAdvice } from './project-files.ts'
 

@@ -5,12 +5,14 @@
  * If another program has a selected port, the cluster borrows a free one for this run, and tries its own again at the
  * next start. The exception is the brokers of `local`, whose supervisor moves them for good (`portsToTry`).
  */
-import type { ClusterServices, LocalCluster } from '#broker'
-import { CONTAINER_LISTENER } from '#broker/launch/container-access'
-import type { DeploymentAccess } from '#broker/launch/deployment'
-import { SERVICE_NAMES } from '#broker/launch/start-services'
-import { additionalClientListeners, withListenerPorts } from '#broker/server/cluster/node-security'
-import { isPortFree, portsToTry } from '#broker/system/ports/free-ports'
+import {
+  type ClusterServices,
+  CONTAINER_LISTENER,
+  type DeploymentAccess,
+  SERVICE_NAMES,
+} from '#broker/launch'
+import { additionalClientListeners, type LocalCluster, withListenerPorts } from '#broker/server'
+import { isPortFree, portsToTry } from '#broker/system'
 import type { ClusterStateStore } from '../../store/cluster-state.ts'
 
 export interface KeptPortsOptions {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { systemRuntime } from '#broker/system'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { createClusterSettings } from '../../testing/cluster-settings-fixture.ts'
 import { ClusterHost } from './cluster-host.ts'

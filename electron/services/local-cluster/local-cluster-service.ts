@@ -6,14 +6,14 @@
  */
 
 import path from 'node:path'
-import type { LocalCluster } from '#broker'
+import type { LocalCluster } from '#broker/server'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { type LogLine, MAX_TRAFFIC_RANGE_MS } from '#contract/kafka/local-cluster'
 import type { ConnectionId } from '#contract/values'
 import { isDemoClient } from '#logic/demo-shop'
-import { resolvePath } from '../../engines/project/local-files.ts'
+import { resolvePath } from '../../engines/project/index.ts'
 import { watchEvents, watchValue } from '../../runtime/watch.ts'
 import type { ClusterHost } from './cluster-host.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'

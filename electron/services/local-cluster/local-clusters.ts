@@ -5,10 +5,11 @@
  */
 
 import { randomBytes } from 'node:crypto'
-import { findPortRange, type KafkaClient, labOf } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { describeError, type Logger } from '#broker/base/logger'
-import { Listeners } from '#broker/model/listeners'
+import { type Clock, describeError, type Logger } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { labOf } from '#broker/launch'
+import { Listeners } from '#broker/model'
+import { findPortRange } from '#broker/system'
 import { AppError } from '#contract/errors'
 import {
   type LocalClusterSettings,
@@ -21,8 +22,7 @@ import {
 } from '#contract/kafka/local-cluster'
 import { DEFAULT_REMOTE_TIER } from '#contract/types/remote-tier'
 import { ConnectionId, LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
-import type { LocalConnection } from '../../engines/cluster/view/local-connection.ts'
-import type { ReachableLab } from '../../engines/cluster/view/reachable-lab.ts'
+import type { LocalConnection, ReachableLab } from '../../engines/cluster/index.ts'
 import type { ClusterStateStore } from '../../store/cluster-state.ts'
 import type { JsonStore } from '../../store/json-store.ts'
 import type { LocalClusterStore, StoredCluster } from '../../store/local-cluster-store.ts'

@@ -1,9 +1,9 @@
 /** Writes the actions on local clusters to the activity log. */
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import type { RecordActivity } from '../../engines/cluster/view/cluster-access.ts'
+import type { RecordActivity } from '../../engines/cluster/index.ts'
 import type { LocalClusters } from './local-clusters.ts'
 
 type Service = AppServices['localCluster']

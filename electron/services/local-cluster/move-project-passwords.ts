@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import type { PasswordStore } from '#broker'
-import { replaceFileSync } from '#broker/system/files/replace-file'
+import type { PasswordStore } from '#broker/server'
+import { replaceFileSync } from '#broker/system'
 
 /**
  * `loupe cluster` cannot read the keychain, so a project keeps the generated passwords in its security folder, which only

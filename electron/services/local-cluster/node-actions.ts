@@ -1,7 +1,7 @@
 /** Acts on the nodes of a local cluster: the faults of the failure lab, and adding and removing brokers. */
-import type { LocalCluster } from '#broker'
-import { describeError, type Logger } from '#broker/base/logger'
-import { SECOND_MS } from '#broker/base/units'
+
+import { describeError, type Logger, SECOND_MS } from '#broker/base'
+import type { LocalCluster } from '#broker/server'
 import { AppError } from '#contract/errors'
 import type { NodeAction } from '#contract/kafka/local-cluster'
 import { withClusterErrors } from './with-cluster-errors.ts'

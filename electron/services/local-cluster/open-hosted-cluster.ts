@@ -1,7 +1,8 @@
 /** Turns the settings of a local cluster, and the files of its project, into a supervisor whose nodes are stopped. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { type PasswordStore, type PortChange, SHORT_INTERVAL_CONFIGS } from '#broker'
+import { SHORT_INTERVAL_CONFIGS } from '#broker/launch'
+import type { PasswordStore, PortChange } from '#broker/server'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { planContainers } from './plan-containers.ts'
 import { followProject } from './project-files.ts'

@@ -1,6 +1,6 @@
 /** Finds the cluster of a project, and adds it if the project has none. */
 import path from 'node:path'
-import { NEWEST_RELEASE } from '#broker'
+import { NEWEST_RELEASE } from '#broker/model'
 import { AppError } from '#contract/errors'
 import { MAX_LOCAL_NAME_CHARACTERS, type Project } from '#contract/kafka/local-cluster'
 import { resolveProjectFolder } from '../../platform/project-folder.ts'

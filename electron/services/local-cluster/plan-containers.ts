@@ -1,4 +1,5 @@
-import { type ContainerOptions, defaultContainerPort, findPortRange } from '#broker'
+import { type ContainerOptions, defaultContainerPort } from '#broker/launch'
+import { findPortRange } from '#broker/system'
 import { AppError } from '#contract/errors'
 
 /** Selects free ports for containers. @throws AppError with code `invalid-input` if `bindHost` cannot be bound. */

@@ -1,6 +1,5 @@
 /** Finds the running clusters of Loupe that have ports which another one needs. */
-import type { Clock } from '#broker/base/clock'
-import { waitUntil } from '#broker/base/wait-until'
+import { type Clock, waitUntil } from '#broker/base'
 import type { PortClash, PortOwner } from '#contract/kafka/local-cluster'
 
 const RETURN_WAIT = { timeoutMs: 60_000, intervalMs: 100 }

@@ -1,10 +1,13 @@
 /** A local cluster that follows the files of a project. The readers load only for such a cluster. */
-import { type ContainerOptions, KAFKA_RELEASES, NEWEST_RELEASE, NodeStartError } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { isPortInUse } from '#broker/system/ports/claim-port'
+
+import { describeError } from '#broker/base'
+import type { ContainerOptions } from '#broker/launch'
+import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/model'
+import { NodeStartError } from '#broker/server'
+import { isPortInUse } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { LocalClusterSettings, Project } from '#contract/kafka/local-cluster'
-import type { DeploymentSource } from '../../engines/project/read-deployment.ts'
+import type { DeploymentSource } from '../../engines/project/index.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { listFilePorts } from './kept-ports.ts'
 import type { TerminalRun } from './terminal/terminal-run.ts'

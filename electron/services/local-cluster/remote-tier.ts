@@ -3,15 +3,17 @@ import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { type LocalCluster, systemRuntime } from '#broker'
-import { REMOTE_STORAGE_FOLDER } from '#broker/base/object-store'
-import { plural } from '#broker/data/text/format-number'
-import { checkStoredLogs } from '#broker/server/log/remote/check-stored-logs'
-import { FolderStore } from '#broker/server/log/remote/folder-store'
-import { MountGuard } from '#broker/server/log/remote/mount-guard'
-import { RemoteStore } from '#broker/server/log/remote/remote-store'
-import { readStoredTopicIds } from '#broker/server/metadata/read-stored-topic-ids'
-import { createNodeDisk } from '#broker/system/runtime/node-disk'
+import { REMOTE_STORAGE_FOLDER } from '#broker/base'
+import { plural } from '#broker/data'
+import {
+  checkStoredLogs,
+  FolderStore,
+  type LocalCluster,
+  MountGuard,
+  RemoteStore,
+  readStoredTopicIds,
+} from '#broker/server'
+import { createNodeDisk, systemRuntime } from '#broker/system'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { describePlace, haveSameLogin, type RemoteTier } from '#contract/types/remote-tier'

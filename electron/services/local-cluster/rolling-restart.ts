@@ -4,10 +4,8 @@
  * remaining brokers are not restarted.
  */
 
-import type { KafkaClient } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { waitUntil } from '#broker/base/wait-until'
+import { type Clock, describeError, waitUntil } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import { AppError } from '#contract/errors'
 import type { RollingRestart } from '#contract/kafka/local-cluster'
 import type { ClusterHost } from './cluster-host.ts'

@@ -1,7 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type LocalCluster, openLocalCluster } from '#broker'
+import { openLocalCluster } from '#broker/launch'
+import type { LocalCluster } from '#broker/server'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { SnapshotFolder } from './snapshot-folder.ts'
 

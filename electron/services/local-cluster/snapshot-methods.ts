@@ -1,7 +1,6 @@
 /** The methods of the `localCluster` service that save, restore and delete snapshots. */
 
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
+import { type Clock, describeError } from '#broker/base'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { describePlace } from '#contract/types/remote-tier'

@@ -3,7 +3,7 @@
  * delayed. Each node takes a reading of its record counter several times per second, so that short interruptions are
  * visible.
  */
-import type { LocalCluster } from '#broker'
+import type { LocalCluster } from '#broker/server'
 
 /** How long counter readings are kept. */
 const RETENTION_MS = 30 * 60_000

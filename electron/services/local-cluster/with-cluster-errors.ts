@@ -1,4 +1,6 @@
-import { DataDirectoryError, KafkaError, NodeStartError } from '#broker'
+import { KafkaError } from '#broker/protocol'
+import { NodeStartError } from '#broker/server'
+import { DataDirectoryError } from '#broker/system'
 import { AppError } from '#contract/errors'
 
 /** Converts errors of the supervisor to `AppError`. Other errors are rethrown. */

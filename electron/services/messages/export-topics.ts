@@ -2,7 +2,7 @@
 
 import { open, rm } from 'node:fs/promises'
 import type { z } from 'zod'
-import { rename } from '#broker/system/files/held-files'
+import { rename } from '#broker/system'
 import type { Caveat } from '#contract/caveat'
 import { listChoices } from '#contract/errors'
 import type { messages, ReadEvent } from '#contract/kafka/messages'
@@ -14,7 +14,7 @@ import {
   withCsvTopic,
   withJsonTopic,
 } from '#logic/records/record-text'
-import { LetterCases } from '../../engines/read/filters/letter-cases.ts'
+import { LetterCases } from '../../engines/read/index.ts'
 import { toFileError } from '../../runtime/file-error.ts'
 import { partialPath } from '../../runtime/partial-path.ts'
 

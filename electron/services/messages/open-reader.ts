@@ -1,8 +1,8 @@
 /** Creates the service that fetches, decodes and filters records, with its own connections. */
-import { systemRuntime } from '#broker'
-import { ClientCache } from '../../engines/cluster/view/client-cache.ts'
-import { createSchemaCache } from '../../engines/decode/schema-decoders.ts'
-import { createSpareThreads } from '../../engines/read/prefilter/prefilter-pool.ts'
+import { systemRuntime } from '#broker/system'
+import { ClientCache } from '../../engines/cluster/index.ts'
+import { createSchemaCache } from '../../engines/decode/index.ts'
+import { createSpareThreads } from '../../engines/read/index.ts'
 import { createRecordsService, type RecordsService } from './records-service.ts'
 
 export interface Reader {

@@ -3,7 +3,7 @@
  * not validated.
  */
 import { z } from 'zod'
-import type { RecordAddress } from '#broker'
+import type { RecordAddress } from '#broker/client'
 import { query, stream } from '#contract/define'
 import type {
   LinesEvent,
@@ -17,9 +17,8 @@ import type {
 } from '#contract/kafka/messages'
 import type { DeclaredField } from '#contract/types/declared-field'
 import type { PayloadFormats } from '#contract/types/payload-formats'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
-import type { HeaderRowEvent, RowContent } from '../../engines/read/header-rows.ts'
-import type { TopicEvent } from '../../engines/read/topic-events.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
+import type { HeaderRowEvent, RowContent, TopicEvent } from '../../engines/read/index.ts'
 
 export interface ScanCall extends ClusterAddress {
   readonly input: ScanInput | TopicsScan

@@ -1,6 +1,6 @@
 /** The worker thread that fetches, decodes and filters records for the `messages` service. */
 
-import type { Logger } from '#broker/base/logger'
+import type { Logger } from '#broker/base'
 import { APP_WORKERS } from '../../runtime/app-workers.ts'
 import { ServiceThread } from '../../runtime/service-thread.ts'
 import type { Reader } from './open-reader.ts'

@@ -3,7 +3,7 @@
  * block the app.
  */
 
-import { runWorker } from '#broker/system/threads/run-worker'
+import { runWorker } from '#broker/system'
 import { servePort } from '../../runtime/serve-port.ts'
 import { openReader } from './open-reader.ts'
 import { readerContract } from './reader-contract.ts'

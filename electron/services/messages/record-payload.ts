@@ -1,11 +1,10 @@
 /** Reads the complete key and value of one record for the record inspector panel. */
 
-import { parseSubject } from '#broker/client/registry/subject-name'
-import type { Masker } from '#broker/data/masking/masker'
-import { PayloadError } from '#broker/data/payload-error'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { isVendorKey } from '#broker/data/serde/vendor-frame'
-import type { RecordView } from '#broker/protocol/record'
+import { parseSubject } from '#broker/client'
+import { PayloadError } from '#broker/data'
+import type { Masker } from '#broker/data/masking'
+import { isVendorKey, type SchemaCodec } from '#broker/data/serde'
+import type { RecordView } from '#broker/protocol'
 import { incomplete } from '#contract/caveat'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
@@ -15,18 +14,18 @@ import {
 } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { looksLikeXml } from '#logic/records/xml-text'
-import { decodeAs, encodeAs, openSchemaFiles } from '../../engines/decode/payload-format.ts'
-import { RecordDecoder } from '../../engines/decode/record-decoder.ts'
-import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
-import type { PayloadWithDecoder } from '../../engines/decode/schema-matcher.ts'
 import {
+  decodeAs,
+  encodeAs,
   findSchemaPayload,
   findVendorPayload,
+  openSchemaFiles,
   type PayloadPart,
-} from '../../engines/decode/schema-payload.ts'
-import { showsNumberKey } from '../../engines/read/filters/masked-view.ts'
-import { maskPayload } from '../../engines/read/rows/mask-records.ts'
-import { decodeValuePrefix, toPayload } from '../../engines/read/rows/payload.ts'
+  type PayloadWithDecoder,
+  RecordDecoder,
+  type SchemaDecoders,
+} from '../../engines/decode/index.ts'
+import { decodeValuePrefix, maskPayload, showsNumberKey, toPayload } from '../../engines/read/index.ts'
 
 /** A few compressed bytes can have a very long text. */
 const MAX_WHOLE_TEXT_CHARACTERS = 8 * MAX_UNTRUNCATED_VALUE_BYTES

@@ -1,10 +1,8 @@
 /** Reads records of any cluster. In the app, this runs in the reader thread, because decoding and filtering are CPU-intensive. */
 
-import { type FoundRecord, type KafkaClient, type RecordAddress, readRecord } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { int64ToJson } from '#broker/base/int64'
-import type { Random } from '#broker/base/random'
-import { Masker } from '#broker/data/masking/masker'
+import { type Clock, int64ToJson, type Random } from '#broker/base'
+import { type FoundRecord, type KafkaClient, type RecordAddress, readRecord } from '#broker/client'
+import { Masker } from '#broker/data/masking'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import {
@@ -16,24 +14,34 @@ import {
 import { type PayloadFormats } from '#contract/types/payload-formats'
 import { toTopicsScan } from '#logic/records/scan-topics'
 import { toValueLines } from '#logic/records/value-lines'
-import { type ClusterAddress, toAppError, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import { watchBypass } from '../../engines/cluster/view/followers.ts'
-import { logIn } from '../../engines/cluster/view/log-in.ts'
-import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
-import { createPlaceholderMasker } from '../../engines/mask/placeholder-masker.ts'
-import type { SpareThreads } from '../../engines/read/prefilter/prefilter-pool.ts'
-import { listFieldsOfMessage } from '../../engines/read/rows/declared-fields.ts'
-import { createRowWithBytes, isExportRow, toExportRow } from '../../engines/read/rows/export-row.ts'
-import { HEADER_ROW_CREATORS } from '../../engines/read/rows/header-row.ts'
-import { maskHeader } from '../../engines/read/rows/mask-records.ts'
-import { splitPayload, toPayload } from '../../engines/read/rows/payload.ts'
-import { headersSizeBytes } from '../../engines/read/rows/record-rows.ts'
-import { createValueRowMaker } from '../../engines/read/rows/value-row.ts'
-import { limitWideValues } from '../../engines/read/rows/wide-values.ts'
-import { readTopics } from '../../engines/read/scan/read-topics.ts'
-import { type ScanOptions, scan } from '../../engines/read/scan/scan.ts'
-import { openScanSource } from '../../engines/read/scan/scan-source.ts'
-import { scanTailLast } from '../../engines/read/scan/tail-last.ts'
+import {
+  type ClusterAddress,
+  logIn,
+  toAppError,
+  watchBypass,
+  withAppErrors,
+} from '../../engines/cluster/index.ts'
+import type { SchemaDecoders } from '../../engines/decode/index.ts'
+import { createPlaceholderMasker } from '../../engines/mask/index.ts'
+import {
+  createRowWithBytes,
+  createValueRowMaker,
+  HEADER_ROW_CREATORS,
+  headersSizeBytes,
+  isExportRow,
+  limitWideValues,
+  listFieldsOfMessage,
+  maskHeader,
+  openScanSource,
+  readTopics,
+  type ScanOptions,
+  type SpareThreads,
+  scan,
+  scanTailLast,
+  splitPayload,
+  toExportRow,
+  toPayload,
+} from '../../engines/read/index.ts'
 import type { GetCall, readerContract } from './reader-contract.ts'
 import { createPayloadReader } from './record-payload.ts'
 import { rehearseRead } from './rehearse-read.ts'

@@ -1,8 +1,7 @@
-import { assert } from '#broker/base/assert'
-import { isCrcValid, readBatchHeader } from '#broker/protocol/record-batch'
-import { encodeBatch, forEachRecord } from '#broker/protocol/record-batch-records'
+import { assert } from '#broker/base'
+import { encodeBatch, forEachRecord, isCrcValid, readBatchHeader } from '#broker/protocol'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
-import { toRecordRow } from '../../engines/read/rows/record-rows.ts'
+import { toRecordRow } from '../../engines/read/index.ts'
 
 /** Enough for the batch to need the native checksum and decoder, and for V8 to optimize the loop over its records. */
 const RECORD_COUNT = 2_000

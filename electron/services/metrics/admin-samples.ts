@@ -1,13 +1,11 @@
 /** Derives metrics and events from admin API responses, without a Jolokia or Prometheus endpoint. */
 
-import type { KafkaClient } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
+import { partitionKey } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import type { MetricEvent } from '#contract/kafka/metrics'
 import type { MetricId } from '#contract/types/metric-catalog'
 import { countLogOffsets } from '#logic/health/lag'
-import type { UncommittedPartition } from '../../engines/cluster/offsets/uncommitted.ts'
-import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
-import { findFullestDisk } from '../../engines/cluster/view/fullest-disk.ts'
+import { findFullestDisk, isRefusal, type UncommittedPartition } from '../../engines/cluster/index.ts'
 import type { Sample } from './sample.ts'
 
 export type Metadata = Awaited<ReturnType<KafkaClient['metadata']>>

@@ -2,7 +2,7 @@
  * Evaluates the alert rules of one cluster. Each series of a rule, such as a group or a broker, fires and resolves by
  * itself. It performs no I/O.
  */
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
 import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/kafka/metrics'
 import { combineValues, resolveMetricDefinition } from '#contract/types/metric-catalog'
 import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'

@@ -1,6 +1,6 @@
 /** Checks alert rules, stores the alert history, and sends notifications. */
 
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import type { AppServices } from '#contract'
 import type { AlertRule } from '#contract/kafka/metrics'
 import type { ConnectionId } from '#contract/values'

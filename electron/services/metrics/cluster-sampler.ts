@@ -2,8 +2,9 @@
  * Samples the metrics of one cluster. If one source (the admin API or an endpoint) fails, only the series from that
  * source get a gap.
  */
-import type { KafkaClient } from '#broker'
-import { describeError } from '#broker/base/logger'
+
+import { describeError } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import type { GroupStats } from '#contract/kafka/history'
 import { METRICS_INTERVAL_MS } from '#contract/kafka/metrics'
 import {

@@ -2,8 +2,8 @@
  * Detects broker and topic config changes made by any client. Kafka has no change notifications, so the watcher polls
  * DescribeConfigs and compares the results.
  */
-import { getDynamicConfigs, type KafkaClient } from '#broker'
-import { formatNames } from '#broker/data/text/format-names'
+import { getDynamicConfigs, type KafkaClient } from '#broker/client'
+import { formatNames } from '#broker/data'
 import type { Metadata, UntimedEvent } from './admin-samples.ts'
 
 /** Maximum number of brokers and topics per check. The next check continues with the rest. */

@@ -1,4 +1,4 @@
-import type { HttpEndpoint } from '#broker/system/http/http-client'
+import type { HttpEndpoint } from '#broker/system'
 import type { MetricsEndpoint } from '#contract/kafka/metrics'
 import type { MBeanSource } from '#contract/types/metric-catalog'
 import type { Sample } from './sample.ts'

@@ -1,6 +1,5 @@
 /** Reads the endpoints of one cluster. A slow exporter keeps its own pace, and does not hold up the other samples. */
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
+import { type Clock, describeError } from '#broker/base'
 import { AppError } from '#contract/errors'
 import type { UntimedEvent } from './admin-samples.ts'
 import type { Endpoint } from './endpoint-reader.ts'

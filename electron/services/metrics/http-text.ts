@@ -1,9 +1,13 @@
 /** HTTP requests to metrics endpoints and webhooks, with a timeout and a maximum response size. */
-import { systemRuntime } from '#broker'
-import { describeError } from '#broker/base/logger'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
-import { ServiceClient } from '#broker/system/http/service-client'
-import { findServiceError, type ServiceError } from '#broker/system/http/service-error'
+
+import { describeError } from '#broker/base'
+import {
+  findServiceError,
+  type HttpEndpoint,
+  ServiceClient,
+  type ServiceError,
+  systemRuntime,
+} from '#broker/system'
 import { AppError } from '#contract/errors'
 
 const TIMEOUT_MS = 8_000

@@ -1,7 +1,7 @@
 /** The `metrics` service: stored series, events, alerts, endpoints and the MBean browser. */
 
-import { matchesFilter } from '#broker/data/text/list-filter'
-import { basicAuthorization } from '#broker/system/http/http-client'
+import { matchesFilter } from '#broker/data'
+import { basicAuthorization } from '#broker/system'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricSeries } from '#contract/kafka/metrics'

@@ -3,7 +3,7 @@
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
-import type { Logger } from '#broker/base/logger'
+import type { Logger } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { Alert, AlertRule, MetricsEndpoint, PinnedChart, WebhookKind } from '#contract/kafka/metrics'
 import type { MetricId } from '#contract/types/metric-catalog'

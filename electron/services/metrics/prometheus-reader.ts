@@ -1,13 +1,14 @@
 /** Reads metrics in the Prometheus text format from jmx_exporter, or from `/federate` of a Prometheus server. */
 
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import {
   formatObjectName,
+  type PrometheusSeries,
   type Properties,
   parseObjectName,
+  prometheusSeriesOf,
   unescapeQuoted,
-} from '#broker/server/metrics/object-name'
-import { type PrometheusSeries, prometheusSeriesOf } from '#broker/server/metrics/prometheus'
+} from '#broker/server'
 import { AppError } from '#contract/errors'
 import type { MBeanSource } from '#contract/types/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'

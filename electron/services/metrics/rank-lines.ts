@@ -1,5 +1,5 @@
 import type { MetricSeries } from '#contract/kafka/metrics'
-import { findOwnerByName } from '../../engines/cluster/owners/owners.ts'
+import { findOwnerByName } from '../../engines/cluster/index.ts'
 
 /**
  * A legend names only the first lines, and users look for their own topics. So the topics of Kafka and its services

@@ -1,4 +1,4 @@
-import { asSentence } from '#broker/data/text/sentence'
+import { asSentence } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { METRICS, type MetricId } from '#contract/types/metric-catalog'
 import type { ConnectionId } from '#contract/values'

@@ -1,4 +1,4 @@
-import { matchesPattern } from '#broker/data/text/list-filter'
+import { matchesPattern } from '#broker/data'
 import { AppError } from '#contract/errors'
 import type { MetricQuery } from '#contract/kafka/metrics'
 import { type MetricDefinition, resolveMetricDefinition } from '#contract/types/metric-catalog'

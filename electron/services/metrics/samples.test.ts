@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import { incomplete } from '#contract/caveat'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { activityToMetricEvents } from './action-events.ts'

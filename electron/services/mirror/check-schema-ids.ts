@@ -1,9 +1,9 @@
 /** Finds schema ids that mean something else on the target. A mirror copies them as they are. */
 
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { compareSchemaIds, readRegistrySettings, sampleSchemaIds } from '#broker/ecosystem/connect/index'
 import type { MirrorStatus } from '#contract/kafka/mirror'
-import { openRegistry } from '../../engines/decode/open-registry.ts'
+import { openRegistry } from '../../engines/decode/index.ts'
 import type { MirrorView } from './mirror-view.ts'
 import type { SideTopics } from './read-sides.ts'
 import { toRefusals } from './to-refusals.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { SaslLogin } from '#broker'
+import type { SaslLogin } from '#broker/client'
 import { PropertyReader } from '#broker/client/properties/property-reader'
 import { readClientAccess } from '#broker/client/properties/security-properties'
 import { maskSecrets } from '#logic/connect/connector-secrets'

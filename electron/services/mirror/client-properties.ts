@@ -1,11 +1,8 @@
 /** Writes a connection as the properties of a Java client, for the config of a connector. */
-import type { ClientAccess } from '#broker'
-import type { OauthLogin } from '#broker/client/connection/oauth-token'
-import { toConfluentUrl } from '#broker/client/registry/apicurio-url'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
-import type { OauthClientSettings } from '#broker/system/http/token-source'
+import { type ClientAccess, type OauthLogin, toConfluentUrl } from '#broker/client'
+import type { HttpEndpoint, OauthClientSettings } from '#broker/system'
 import type { ConnectorConfig } from '#contract/kafka/connect'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
 
 const SECURITY_PACKAGE = 'org.apache.kafka.common.security'
 

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { openRegistry } from '../../engines/decode/open-registry.ts'
 import { copySchemas } from './copy-schemas.ts'

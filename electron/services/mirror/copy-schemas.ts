@@ -1,30 +1,38 @@
 /** Gives the registry of a mirror's target the schemas of the source under the same ids. It overwrites nothing. */
 
 import { z } from 'zod'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { raceAbort } from '#broker/base/race-abort'
-import { compareSchemaId } from '#broker/client/registry/compare-schema-id'
-import { haveSameFields, listLostFields } from '#broker/client/registry/open-fields'
-import { type RegistryClient, subjectPath } from '#broker/client/registry/registry-client'
-import { qualifyReferences } from '#broker/client/registry/subject-name'
+import { assert, type Clock, describeError, raceAbort } from '#broker/base'
 import {
+  addVersion,
+  compareSchemaId,
+  describeLoss,
+  haveSameFields,
+  listLostFields,
   NO_SETTINGS,
+  qualifyReferences,
+  type RegisteredVersion,
+  type RegistryClient,
   readSubjectSettings,
+  readVersion,
+  subjectPath,
   writeSubjectSettings,
-} from '#broker/client/registry/subject-settings'
-import { addVersion, describeLoss, readVersion } from '#broker/client/registry/subject-versions'
-import type { RegisteredVersion } from '#broker/client/registry/whole-schema'
-import { formatNames } from '#broker/data/text/format-names'
-import { asSentence } from '#broker/data/text/sentence'
-import { nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
+} from '#broker/client'
+import { asSentence, formatNames } from '#broker/data'
+import { nullIfNotFound, nullIfStatus } from '#broker/system'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { carryOut, combineReadings, compareValue, type Reading } from '../../engines/change/carry-out.ts'
-import { withGracePeriod } from '../../engines/change/grace-period.ts'
-import { APPLIED, describeOutcome, findDoubt, mayHaveEffect } from '../../engines/change/outcome.ts'
-import { describeLeftSettings } from '../../engines/decode/left-settings.ts'
+import {
+  APPLIED,
+  carryOut,
+  combineReadings,
+  compareValue,
+  describeOutcome,
+  findDoubt,
+  mayHaveEffect,
+  type Reading,
+  withGracePeriod,
+} from '../../engines/change/index.ts'
+import { describeLeftSettings } from '../../engines/decode/index.ts'
 
 const MAX_VERSIONS = 1_000
 const Mode = z.object({ mode: z.string() })

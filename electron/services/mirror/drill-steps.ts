@@ -1,4 +1,4 @@
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import type { Drill } from '#contract/kafka/mirror'
 
 /** Returns the report with a further step. The step before it ends; a null label ends the drill. */

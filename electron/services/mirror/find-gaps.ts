@@ -1,10 +1,11 @@
 /** Finds the records that the position of a mirror does not account for. The page, Verify and the drill all report them. */
 
-import { systemRuntime, type TopicPartition } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
-import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { partitionKey } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
+import { LATEST_TIMESTAMP } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import type { ServerFinding } from '#contract/kafka/connect'
-import { describeHeldRanges, waitForTransactions } from '../../engines/read/held-records.ts'
+import { describeHeldRanges, waitForTransactions } from '../../engines/read/index.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { onSide, REQUEST_TIMEOUT_MS, type SideTopics } from './read-sides.ts'
 import type { Bounds } from './worker-contract.ts'

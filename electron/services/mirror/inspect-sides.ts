@@ -1,10 +1,10 @@
 /** Checks both clusters before a mirror starts. */
 
-import type { ClusterMetadata } from '#broker'
+import type { ClusterMetadata } from '#broker/client'
 import { findTargetProblems, toRetention } from '#broker/ecosystem/connect/index'
 import { listMessages } from '#contract/caveat'
 import type { ServerFinding } from '#contract/kafka/connect'
-import { isSameCluster } from '../../engines/cluster/view/is-same-cluster.ts'
+import { isSameCluster } from '../../engines/cluster/index.ts'
 import { checkSchemaIds } from './check-schema-ids.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { readBounds, readTopicConfigs, readTopics, type SideTopics } from './read-sides.ts'

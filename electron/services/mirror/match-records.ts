@@ -1,5 +1,5 @@
 /** Pairs the records of a partition with their copies by content. It needs no offset syncs, so it trusts no mirror. */
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
 import type { Difference } from '#contract/kafka/mirror'
 
 /** The checksums of one record. */

@@ -1,12 +1,10 @@
 /** The `mirror` service. It talks to Connect; a thread, which starts at the first use, reads the clusters. */
 
 import { z } from 'zod'
-import { type Clock, delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { partitionKey } from '#broker/base/partition-key'
-import { plural } from '#broker/data/text/format-number'
+import { type Clock, delay, describeError, partitionKey } from '#broker/base'
+import { plural } from '#broker/data'
 import { toSiblingConfig } from '#broker/ecosystem/connect/index'
-import { MIRROR_GAP_PHRASES } from '#broker/model/fixed-phrases'
+import { MIRROR_GAP_PHRASES } from '#broker/model'
 import type { AppServices } from '#contract'
 import type { ConnectionProfile } from '#contract/app/connections'
 import { advice, incomplete, mergeCaveats } from '#contract/caveat'
@@ -24,12 +22,14 @@ import {
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { requireAllDone } from '#logic/changes/change-results'
 import { maskSecrets } from '#logic/connect/connector-secrets'
-import { withGracePeriod } from '../../engines/change/grace-period.ts'
-import { runLoggedChange } from '../../engines/change/logged-change.ts'
-import { isCancellation } from '../../engines/change/outcome.ts'
-import { checkWriteProtection } from '../../engines/change/write-protection.ts'
-import type { ClusterAndConnectAccess } from '../../engines/cluster/connect/connect-access.ts'
-import { openRegistry } from '../../engines/decode/open-registry.ts'
+import {
+  checkWriteProtection,
+  isCancellation,
+  runLoggedChange,
+  withGracePeriod,
+} from '../../engines/change/index.ts'
+import type { ClusterAndConnectAccess } from '../../engines/cluster/index.ts'
+import { openRegistry } from '../../engines/decode/index.ts'
 import type { ServiceThread } from '../../runtime/service-thread.ts'
 import { copySchemas } from './copy-schemas.ts'
 import { withStep } from './drill-steps.ts'

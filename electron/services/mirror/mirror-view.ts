@@ -1,7 +1,7 @@
 /** Both clusters of a mirror for one call. The clients and MirrorMaker 2's topics stay open between the polls of a page. */
-import { type ClusterMetadata, type CompactedTopicReader, systemRuntime, type TopicPartition } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
-import { MINUTE_MS } from '#broker/base/units'
+
+import { MINUTE_MS, partitionKey } from '#broker/base'
+import type { ClusterMetadata, CompactedTopicReader, TopicPartition } from '#broker/client'
 import {
   CheckedSide,
   type Checkpoint,
@@ -10,9 +10,10 @@ import {
   MirrorNames,
   OffsetTranslator,
 } from '#broker/ecosystem/connect/index'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { ServerFinding } from '#contract/kafka/connect'
-import { ClientCache, type ThreadClient } from '../../engines/cluster/view/client-cache.ts'
+import { ClientCache, type ThreadClient } from '../../engines/cluster/index.ts'
 import type { MirrorCall, SideAddress } from './worker-contract.ts'
 
 /** What no call has used for this long is closed. */

@@ -1,7 +1,7 @@
 /** The entry point of the worker thread that reads both sides of mirrors. It writes nothing. */
-import { runWorker } from '#broker/system/threads/run-worker'
+import { runWorker } from '#broker/system'
 import type { ImplementsArea } from '#contract/define'
-import { toAppError, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { toAppError, withAppErrors } from '../../engines/cluster/index.ts'
 import { servePort } from '../../runtime/serve-port.ts'
 import { inspectSides } from './inspect-sides.ts'
 import { type MirrorView, MirrorViews } from './mirror-view.ts'

@@ -1,4 +1,4 @@
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 
 const REPORT_INTERVAL_MS = 250
 

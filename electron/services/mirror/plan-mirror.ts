@@ -1,7 +1,7 @@
 /** Turns the form of a mirror into three connector configs, and finds what speaks against them. */
 
-import { describeError } from '#broker/base/logger'
-import { parseProperties } from '#broker/data/text/java-properties'
+import { describeError } from '#broker/base'
+import { parseProperties } from '#broker/data'
 import {
   checkSharedTopic,
   explainIdleGroupSync,
@@ -14,8 +14,7 @@ import type { ConnectorConfig, ServerFinding } from '#contract/kafka/connect'
 import type { MirrorSpec } from '#contract/kafka/mirror'
 import type { ConnectionId } from '#contract/values'
 import { maskSecrets } from '#logic/connect/connector-secrets'
-import type { ConnectEndpoint } from '../../engines/cluster/connect/connect-client.ts'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAddress, ConnectEndpoint } from '../../engines/cluster/index.ts'
 import { toClientProperties, toRegistryProperties } from './client-properties.ts'
 import type { FoundMirror } from './find-mirrors.ts'
 import { SERVICE_TOPICS, toExclusions } from './to-exclusions.ts'

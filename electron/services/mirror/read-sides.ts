@@ -1,20 +1,18 @@
 /** Reads the topics, offsets and groups that a mirror selects on one side. Results use the topic names of the source. */
 
+import { partitionKey, SeededRandom } from '#broker/base'
 import {
   type ClusterMetadata,
+  type Isolation,
   type PartitionRange,
   pollRanges,
-  systemRuntime,
   type TopicPartition,
-} from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
-import { SeededRandom } from '#broker/base/random'
-import type { Isolation } from '#broker/client/library'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+} from '#broker/client'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { toAppError } from '../../engines/cluster/view/cluster-access.ts'
-import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
+import { listGroupsOfAllCoordinators, toAppError } from '../../engines/cluster/index.ts'
 import type { MirrorView, SideName } from './mirror-view.ts'
 import type { Bounds, GroupOffsets } from './worker-contract.ts'
 

@@ -3,10 +3,9 @@
  * that with what the group has yet to read on the source. It joins no group and commits nothing.
  */
 
-import { systemRuntime, type TopicPartition } from '#broker'
-import { assert } from '#broker/base/assert'
-import { describeError } from '#broker/base/logger'
-import { partitionKey } from '#broker/base/partition-key'
+import { assert, describeError, partitionKey } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { approximate, incomplete } from '#contract/caveat'
 import type { ServerFinding } from '#contract/kafka/connect'
 import type { Drill } from '#contract/kafka/mirror'

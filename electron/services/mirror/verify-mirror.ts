@@ -1,9 +1,7 @@
 /** Compares the records of both sides of a mirror, one partition after another. */
 
-import type { TopicPartition } from '#broker'
-import { assert } from '#broker/base/assert'
-import { describeError } from '#broker/base/logger'
-import { partitionKey } from '#broker/base/partition-key'
+import { assert, describeError, partitionKey } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
 import { incomplete } from '#contract/caveat'
 import type { Difference, Verification } from '#contract/kafka/mirror'
 import { checkSchemaIds } from './check-schema-ids.ts'

@@ -5,7 +5,7 @@ import { type Caveat } from '#contract/caveat'
 import { query, stream } from '#contract/define'
 import type { ConnectorConfig } from '#contract/kafka/connect'
 import type { Drill, MirrorPlan, MirrorStatus, Verification } from '#contract/kafka/mirror'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
 
 export interface SideAddress {
   /** The name of the connection. */

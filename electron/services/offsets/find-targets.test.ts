@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { partitionKey } from '#broker/base/partition-key'
+import { KafkaError } from '#broker/protocol'
 import type { ResetStrategy } from '#contract/kafka/offsets'
 import type { GroupPosition } from '../../engines/cluster/offsets/group-positions.ts'
 import { findTargets, readCopiedOffsets, type TargetLookupContext } from './find-targets.ts'

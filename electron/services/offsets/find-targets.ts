@@ -1,11 +1,9 @@
 /** Finds the target offset of each partition for an offset reset strategy. */
 
 import pMap from 'p-map'
-import type { KafkaClient } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
-import { partitionKey } from '#broker/base/partition-key'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { type Clock, clampInt64, type Int64, int64FromJson, partitionKey } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { formatDuration } from '#broker/data'
 import type { AppServices } from '#contract'
 import { AppError, refusal } from '#contract/errors'
 import type { RecordPreview, ScanInput } from '#contract/kafka/messages'
@@ -13,9 +11,12 @@ import type { ResetStrategy } from '#contract/kafka/offsets'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { withExplicitNames } from '#logic/filter/shadowed-names'
-import { COORDINATOR_TIMEOUT_MS } from '../../engines/cluster/offsets/group-offsets.ts'
-import type { GroupPosition, TopicPartition } from '../../engines/cluster/offsets/group-positions.ts'
-import { readOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
+import {
+  COORDINATOR_TIMEOUT_MS,
+  type GroupPosition,
+  readOffsets,
+  type TopicPartition,
+} from '../../engines/cluster/index.ts'
 import type { ResetTarget } from './plan-offset.ts'
 
 /** Maximum number of partitions that are searched in parallel for the first matching record. */

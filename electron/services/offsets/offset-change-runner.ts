@@ -4,35 +4,35 @@
  */
 
 import { randomUUID } from 'node:crypto'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
-import { int64ToJson } from '#broker/base/int64'
-import { partitionKey } from '#broker/base/partition-key'
+import { assert, type Clock, int64ToJson, partitionKey } from '#broker/base'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/kafka/offsets'
 import type { ConnectionId, Identity } from '#contract/values'
-import type { ChangeOutcome } from '../../engines/change/change-handler.ts'
-import { findReplacement, readIdentities } from '../../engines/change/identity.ts'
-import { toOutcomeFields, UNANSWERED } from '../../engines/change/logged-change.ts'
 import {
   APPLIED,
+  type ChangeOutcome,
+  changeOffsets,
+  findReplacement,
   mayHaveEffect,
   notApplied,
   type Outcome,
+  readIdentities,
   requireApplied,
   toOutcome,
-} from '../../engines/change/outcome.ts'
-import { changeOffsets } from '../../engines/change/write-offsets.ts'
+  toOutcomeFields,
+  UNANSWERED,
+} from '../../engines/change/index.ts'
 import {
+  type ClusterAccess,
   formatOffsets,
+  type GroupState,
+  type NewActivityEntry,
   nonEmptyGroupError,
   type OffsetChange,
   type RejectedChange,
   toOffsetsChange,
   toSavedOffsets,
-} from '../../engines/cluster/offsets/change-offsets.ts'
-import type { GroupState } from '../../engines/cluster/offsets/group-positions.ts'
-import type { ClusterAccess, NewActivityEntry } from '../../engines/cluster/view/cluster-access.ts'
+} from '../../engines/cluster/index.ts'
 import type { SnapshotStore } from './snapshot-store.ts'
 
 /** An offset change that has passed the connection's read-only and confirmation checks. */

@@ -1,34 +1,38 @@
 /** The `offsets` service: previews offset resets, carries out the change `groupOffsets`, and manages offset snapshots. */
 
-import type { KafkaClient } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { int64FromJson } from '#broker/base/int64'
-import { partitionKey } from '#broker/base/partition-key'
+import { type Clock, int64FromJson, partitionKey } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { offsets as offsetsArea, type PlannedOffset } from '#contract/kafka/offsets'
 import type { ConnectionId } from '#contract/values'
-import { sentOnce } from '../../engines/change/carry-out.ts'
-import type { ChangeContext, ChangeOutcome, ChangeRunners } from '../../engines/change/change-handler.ts'
-import { readIdentities } from '../../engines/change/identity.ts'
-import { runCheckedRequest } from '../../engines/change/logged-change.ts'
-import { APPLIED, notSent, requireApplied } from '../../engines/change/outcome.ts'
-import { checkWriteProtection, type Profiles } from '../../engines/change/write-protection.ts'
+import {
+  APPLIED,
+  type ChangeContext,
+  type ChangeOutcome,
+  type ChangeRunners,
+  checkWriteProtection,
+  notSent,
+  type Profiles,
+  readIdentities,
+  requireApplied,
+  runCheckedRequest,
+  sentOnce,
+} from '../../engines/change/index.ts'
 import {
   assertGroupIsEmpty,
   assertNoNewCommits,
+  type ClusterAccess,
   checkOffsetsChange,
   checkSnapshot,
-  type OffsetChange,
-  toSavedOffsets,
-} from '../../engines/cluster/offsets/change-offsets.ts'
-import { type GroupState, readPositions } from '../../engines/cluster/offsets/group-positions.ts'
-import {
-  type ClusterAccess,
   formatKafkaCommand,
+  type GroupState,
+  type OffsetChange,
+  readPositions,
+  toSavedOffsets,
   withAppErrors,
-} from '../../engines/cluster/view/cluster-access.ts'
+} from '../../engines/cluster/index.ts'
 import type { JobRunner } from '../../runtime/job-runner.ts'
 import { findFirstRecord, findTargets, readCopiedOffsets, type TargetLookupContext } from './find-targets.ts'
 import { OffsetChangeRunner, type PermittedChange } from './offset-change-runner.ts'

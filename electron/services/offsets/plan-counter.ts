@@ -1,13 +1,9 @@
 /** Replaces the upper bounds of a reset's plan with the records that the consumer will get, where counting them is cheap. */
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import { partitionKey } from '#broker/base/partition-key'
-import { MIB, MINUTE_MS } from '#broker/base/units'
+import { BoundedCache, type Clock, MIB, MINUTE_MS, partitionKey } from '#broker/base'
 import { exactFigure, numberOf } from '#contract/figure'
 import type { PlannedOffset } from '#contract/kafka/offsets'
-import { countRecords, type RangeCount } from '../../engines/cluster/offsets/count-records.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { countOffsets } from '../../engines/read/scan-ranges.ts'
+import { type ClusterView, countRecords, type RangeCount } from '../../engines/cluster/index.ts'
+import { countOffsets } from '../../engines/read/index.ts'
 
 /** What one plan may read. */
 const BUDGETS = {

@@ -1,10 +1,9 @@
 /** Decides the new offset of one partition, with the rules of `kafka-consumer-groups --reset-offsets`. */
 
-import { clampInt64, type Int64, int64ToJson } from '#broker/base/int64'
+import { clampInt64, type Int64, int64ToJson } from '#broker/base'
 import { exactFigure, withDoubt } from '#contract/figure'
 import { boundRereadAndSkipped, type PlannedOffset } from '#contract/kafka/offsets'
-import type { GroupPosition } from '../../engines/cluster/offsets/group-positions.ts'
-import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
+import { formatItemError, type GroupPosition } from '../../engines/cluster/index.ts'
 
 /** The offset that a reset strategy selects, before it is clamped to the log's offset range. */
 export type ResetTarget =

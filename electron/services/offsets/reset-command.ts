@@ -1,8 +1,7 @@
 /** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
-import { SECOND_MS } from '#broker/base/units'
+import { SECOND_MS } from '#broker/base'
 import type { PlannedOffset, ResetStrategy } from '#contract/kafka/offsets'
-import type { GroupState } from '../../engines/cluster/offsets/group-positions.ts'
-import { type ClusterAddress, formatKafkaCommand } from '../../engines/cluster/view/cluster-access.ts'
+import { type ClusterAddress, formatKafkaCommand, type GroupState } from '../../engines/cluster/index.ts'
 
 /** The file name that is passed to `--from-file`. */
 export const OFFSETS_FILE = 'offsets.csv'

@@ -1,11 +1,8 @@
 /** Warns of consumers that commit without being members, as Flink's do. Kafka accepts a reset, and they overwrite it. */
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import { MINUTE_MS } from '#broker/base/units'
+import { BoundedCache, type Clock, MINUTE_MS } from '#broker/base'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { OffsetSnapshot } from '#contract/kafka/offsets'
-import { formatOffsets } from '../../engines/cluster/offsets/change-offsets.ts'
-import type { GroupState } from '../../engines/cluster/offsets/group-positions.ts'
+import { formatOffsets, type GroupState } from '../../engines/cluster/index.ts'
 
 const MAX_WATCHED_GROUPS = 100
 /** Two plans that are further apart say nothing about the present, and a warning lasts this long. */

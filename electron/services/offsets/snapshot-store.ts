@@ -4,14 +4,12 @@
  */
 
 import { randomUUID } from 'node:crypto'
-import type { Clock } from '#broker/base/clock'
-import { int64FromJson, int64ToJson } from '#broker/base/int64'
-import { describeError, type Logger } from '#broker/base/logger'
+import { type Clock, describeError, int64FromJson, int64ToJson, type Logger } from '#broker/base'
 import { AppError } from '#contract/errors'
 import type { OffsetSnapshot } from '#contract/kafka/offsets'
 import type { ConnectionId } from '#contract/values'
 import { Identity } from '#contract/values'
-import type { SavedOffset } from '../../engines/cluster/offsets/change-offsets.ts'
+import type { SavedOffset } from '../../engines/cluster/index.ts'
 import type { Database, SqlRow } from '../../store/database.ts'
 
 /** Maximum number of snapshots of a group. The oldest snapshots are deleted first. */

@@ -4,13 +4,15 @@
  */
 
 import pMap from 'p-map'
-import type { KafkaClient } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { partitionKey } from '#broker/base/partition-key'
+import { type Clock, partitionKey } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import type { AppServices } from '#contract'
-import type { TopicPartition } from '../../engines/cluster/offsets/group-positions.ts'
-import { createTimeLookup, readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
-import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
+import {
+  createTimeLookup,
+  formatItemError,
+  readStartAndEndOffsets,
+  type TopicPartition,
+} from '../../engines/cluster/index.ts'
 
 type TimelinesInput = Parameters<AppServices['offsets']['timelines']>[0]
 type Timelines = Awaited<ReturnType<AppServices['offsets']['timelines']>>

@@ -2,8 +2,8 @@
  * Offset resets that wait until their group is empty. A group has at most one waiting reset, which runs as a background
  * job.
  */
-import { type Clock, delay } from '#broker/base/clock'
-import { Listeners } from '#broker/model/listeners'
+import { type Clock, delay } from '#broker/base'
+import { Listeners } from '#broker/model'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/kafka/offsets'

@@ -3,18 +3,15 @@
  * when the window closes.
  */
 
-import type { Clock } from '#broker/base/clock'
-import { raceAbort } from '#broker/base/race-abort'
+import { type Clock, raceAbort } from '#broker/base'
 import type { AppServices } from '#contract'
 import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { MAX_UNCONFIRMED_RECORDS, type RunInput } from '#contract/kafka/producing'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
-import type { SchemaCache } from '../../engines/decode/schema-decoders.ts'
-import { createPayloadEncoder } from '../../engines/write/payload-encoder.ts'
-import type { TopicFitter } from '../../engines/write/topic-fitter.ts'
-import { readTopicMetadata } from '../../engines/write/topic-sample.ts'
+import type { ClusterAccess } from '../../engines/cluster/index.ts'
+import type { SchemaCache } from '../../engines/decode/index.ts'
+import { createPayloadEncoder, readTopicMetadata, type TopicFitter } from '../../engines/write/index.ts'
 import type { JobRunner } from '../../runtime/job-runner.ts'
 import { watchValue } from '../../runtime/watch.ts'
 import { ProduceRun } from './produce-run.ts'

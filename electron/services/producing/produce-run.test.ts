@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Producer } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import type { Producer } from '#broker/client'
 import { ProduceRun, type ProduceRunOptions } from './produce-run.ts'
 
 it('does not report the final acknowledgements as a burst above the rate limit', async () => {

@@ -3,10 +3,8 @@
  * count. If the cluster is slow, the actual rate drops, and the run does not catch up later.
  */
 
-import type { Producer } from '#broker'
-import { type Clock, delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { WithdrawnError } from '#broker/client/failures'
+import { type Clock, delay, describeError } from '#broker/base'
+import { type Producer, WithdrawnError } from '#broker/client'
 import type { RunInput, RunSample, RunStatus } from '#contract/kafka/producing'
 import { LatencyHistogram } from './latency-histogram.ts'
 import type { RecordFactory } from './run-records.ts'

@@ -1,8 +1,9 @@
 /** Tests the error messages that the Produce panel shows when a record cannot be delivered. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import { KafkaError, type Producer } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import type { Producer } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { type ProduceOptions, produceRecord } from './produce.ts'
 
 type Send = Producer['send']

@@ -3,15 +3,14 @@
  * error message names the partition and states whether the record may have been written.
  */
 
-import { type KafkaClient, KafkaError, type Producer, type TopicMetadata } from '#broker'
-import { type Clock, delay } from '#broker/base/clock'
-import { int64FromJson, int64ToJson } from '#broker/base/int64'
+import { type Clock, delay, int64FromJson, int64ToJson } from '#broker/base'
+import type { KafkaClient, Producer, TopicMetadata } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/kafka/producing'
-import { RecordWrite } from '../../engines/change/record-write.ts'
-import { toAppError } from '../../engines/cluster/view/cluster-access.ts'
-import type { RecordParts } from '../../engines/write/topic-fitter.ts'
-import { PRODUCE_TIMEOUT_MS, readTopicMetadata } from '../../engines/write/topic-sample.ts'
+import { RecordWrite } from '../../engines/change/index.ts'
+import { toAppError } from '../../engines/cluster/index.ts'
+import { PRODUCE_TIMEOUT_MS, type RecordParts, readTopicMetadata } from '../../engines/write/index.ts'
 
 /**
  * The producer's `delivery.timeout.ms`. It expires before `PRODUCE_TIMEOUT_MS`, so that the user sees the producer's

@@ -1,33 +1,30 @@
 /** The `producing` service: produces one record, or many records from a template (a run). */
 
-import { type KafkaClient, type Producer, partitionForKey } from '#broker'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
-import { raceAbort } from '#broker/base/race-abort'
-import { listWriteRules } from '#broker/client/registry/write-rules'
-import { sampleText } from '#broker/data/serde/text-schema'
+import { assert, type Clock, raceAbort } from '#broker/base'
+import { type KafkaClient, listWriteRules, type Producer, partitionForKey } from '#broker/client'
+import { sampleText } from '#broker/data/serde'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Compression, PartEncoding, ProduceInput } from '#contract/kafka/producing'
 import { Allowance } from '#contract/types/write-plan'
 import type { ConnectionId } from '#contract/values'
-import { type LoggedChange, runLoggedChange } from '../../engines/change/logged-change.ts'
-import { findDoubt, isCancellation } from '../../engines/change/outcome.ts'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { findDoubt, isCancellation, type LoggedChange, runLoggedChange } from '../../engines/change/index.ts'
+import { type ClusterAccess, withAppErrors } from '../../engines/cluster/index.ts'
+import { createSchemaCache, type SchemaCache, type SchemaDecoders } from '../../engines/decode/index.ts'
 import {
-  createSchemaCache,
-  type SchemaCache,
-  type SchemaDecoders,
-} from '../../engines/decode/schema-decoders.ts'
-import { listGuesses } from '../../engines/write/describe-plan.ts'
-import { KeyFollower, type PlacedRecord } from '../../engines/write/keys/key-follower.ts'
-import { openEncoding } from '../../engines/write/open-encoding.ts'
-import { createPayloadEncoder, encodeText, openTypes } from '../../engines/write/payload-encoder.ts'
-import { readWritePlan } from '../../engines/write/plan-write.ts'
-import { findProduceTarget } from '../../engines/write/produce-target.ts'
+  createPayloadEncoder,
+  encodeText,
+  findProduceTarget,
+  KeyFollower,
+  listGuesses,
+  openEncoding,
+  openTypes,
+  type PlacedRecord,
+  readTopicMetadata,
+  readWritePlan,
+  TopicFitter,
+} from '../../engines/write/index.ts'
 
-import { TopicFitter } from '../../engines/write/topic-fitter.ts'
-import { readTopicMetadata } from '../../engines/write/topic-sample.ts'
 import { DELIVERY_TIMEOUT_MS, produceRecord, toUnsentError } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { readDescriptorSet } from './read-descriptor-set.ts'

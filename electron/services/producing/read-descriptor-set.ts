@@ -1,4 +1,4 @@
-import { InvalidSchemaError } from '#broker/data/serde/schema-source'
+import { InvalidSchemaError } from '#broker/data/serde'
 import { AppError } from '#contract/errors'
 import type { SchemaFiles } from '#contract/types/proto-schema'
 import { checkSchemaFiles } from '#logic/records/schema-files'

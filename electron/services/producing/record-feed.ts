@@ -1,13 +1,9 @@
 /** Produces the records that a command sends in batches, and writes one entry to the activity log for all of them. */
 
-import { type BatchRecord, BatchSendError, type Producer } from '#broker'
-import type { CancelTimer, Clock } from '#broker/base/clock'
-import { int64FromJson } from '#broker/base/int64'
-import { raceAbort } from '#broker/base/race-abort'
-import { KIB } from '#broker/base/units'
-import { ValuePacker } from '#broker/client/producer/value-packer'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { MASK } from '#broker/data/text/mask'
+import { type CancelTimer, type Clock, int64FromJson, KIB, raceAbort } from '#broker/base'
+import { type BatchRecord, BatchSendError, type Producer, ValuePacker } from '#broker/client'
+import { MASK } from '#broker/data'
+import { isJson } from '#broker/data/serde'
 import { AppError } from '#contract/errors'
 import {
   type BatchInput,
@@ -19,21 +15,20 @@ import {
 import { findLines } from '#logic/records/line-bytes'
 import {
   describeWriteFailure,
+  findDoubt,
+  RecordWrite,
   toBatchOutcomeFields,
   type WriteFailure,
-} from '../../engines/change/logged-change.ts'
-import { findDoubt } from '../../engines/change/outcome.ts'
-import { RecordWrite } from '../../engines/change/record-write.ts'
-import type { RecordActivity } from '../../engines/cluster/view/cluster-access.ts'
-import { isUtf8 } from '../../engines/decode/payload-format.ts'
-import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
+} from '../../engines/change/index.ts'
+import type { RecordActivity } from '../../engines/cluster/index.ts'
+import { isUtf8, type SchemaDecoders } from '../../engines/decode/index.ts'
 import {
+  createPayloadEncoder,
   type KeyFollower,
   type PlacedRecord,
+  type TopicFitter,
   withFurtherTombstones,
-} from '../../engines/write/keys/key-follower.ts'
-import { createPayloadEncoder } from '../../engines/write/payload-encoder.ts'
-import type { TopicFitter } from '../../engines/write/topic-fitter.ts'
+} from '../../engines/write/index.ts'
 import { receiveBytes } from '../../host/contract-bytes.ts'
 
 /** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */

@@ -1,10 +1,9 @@
 /** Creates the records of a produce run from its value and header templates. */
-import type { ProducerRecord } from '#broker'
+import type { ProducerRecord } from '#broker/client'
 import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/kafka/producing'
 import { createRunKeyInput, generateRunKey } from '#logic/producing/run-keys'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#logic/producing/template'
-import type { PayloadEncoder } from '../../engines/write/payload-encoder.ts'
-import type { TopicFitter } from '../../engines/write/topic-fitter.ts'
+import type { PayloadEncoder, TopicFitter } from '../../engines/write/index.ts'
 
 export type RecordFactory = (index: number, nowMs: number) => ProducerRecord
 

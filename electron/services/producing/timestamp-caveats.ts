@@ -1,6 +1,6 @@
 import { advice, type Caveat } from '#contract/caveat'
 import type { Int64 } from '#contract/values'
-import type { TopicRules } from '../../engines/write/topic-rules.ts'
+import type { TopicRules } from '../../engines/write/index.ts'
 
 export function listTimestampCaveats(rules: TopicRules, timestampMs: Int64 | null | undefined): Caveat[] {
   if (timestampMs === null || timestampMs === undefined || !rules.usesAppendTime) return []

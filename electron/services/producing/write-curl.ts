@@ -1,12 +1,12 @@
 /** Writes a record as a `curl` command for v3 of a REST proxy. */
 import { isUtf8 } from 'node:buffer'
-import { compactJson } from '#broker/data/serde/json-text/exact-json'
+import { compactJson } from '#broker/data/serde'
 import { AppError } from '#contract/errors'
 import type { PayloadInput, ProduceInput } from '#contract/kafka/producing'
 import { formatShellCommand } from '#logic/shell/shell-command'
-import { buildCurlSecurityOptions } from '../../engines/change/curl-options.ts'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
-import type { PayloadEncoder } from '../../engines/write/payload-encoder.ts'
+import { buildCurlSecurityOptions } from '../../engines/change/index.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
+import type { PayloadEncoder } from '../../engines/write/index.ts'
 
 /** Where `loupe rest-proxy` listens by default. */
 const DEFAULT_URL = 'http://127.0.0.1:8082'

@@ -1,7 +1,6 @@
 /** The `quotas` service: lists client quotas. */
 import type { AppServices } from '#contract'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import { listQuotas } from '../../engines/cluster/view/read-quotas.ts'
+import { type ClusterAccess, listQuotas, withAppErrors } from '../../engines/cluster/index.ts'
 
 export function createQuotasService(access: ClusterAccess): AppServices['quotas'] {
   return {

@@ -1,6 +1,5 @@
 /** Recognises what Debezium writes, with or without its transforms. That chooses the default of Send back, and never turns its check off. */
-import { ValueView } from '#broker/data/paths/value-view'
-import { findUnionValue, openEnvelope, readOperation } from '#broker/data/paths/wrappers'
+import { findUnionValue, openEnvelope, readOperation, ValueView } from '#broker/data'
 
 /** Debezium names the schema of a key like this, also if a transform has flattened the event. */
 const CHANGE_KEY_NAME = /^[^.]+\.[^.]+(?:\.[^.]+)+\.Key$/

@@ -3,26 +3,23 @@
  * is the state of its key, as in a compacted topic and with change events, such a letter is outdated. Elsewhere newer records can
  * be normal, so the letter is only named.
  */
-import { type KafkaClient, KafkaError } from '#broker'
-import { countOf } from '#broker/base/count-of'
-import type { Int64 } from '#broker/base/int64'
-import { describeError } from '#broker/base/logger'
-import { openEnvelope } from '#broker/data/paths/wrappers'
-import { formatNames } from '#broker/data/text/format-names'
-import { asSentence } from '#broker/data/text/sentence'
-import { readSchemaFrame } from '#broker/protocol/schema-frame'
+
+import { countOf, describeError, type Int64 } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { asSentence, formatNames, openEnvelope } from '#broker/data'
+import { KafkaError, readSchemaFrame } from '#broker/protocol'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { DeadLetterHeaders, FollowedLetter, SendBackPlan } from '#contract/kafka/recovery'
 import { TopicName } from '#contract/values'
-import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
-import { KeyIdentities } from '../../engines/write/keys/key-identity.ts'
+import type { SchemaDecoders } from '../../engines/decode/index.ts'
 import {
   digestValue,
+  KeyIdentities,
   SEARCH_LIMITS,
   type SearchLimits,
   StoredKeys,
-} from '../../engines/write/keys/stored-keys.ts'
+} from '../../engines/write/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { hasPlaceholder, readChange } from './change-event.ts'
 import { restoreOriginal } from './dead-letter-headers.ts'

@@ -1,16 +1,15 @@
 /** Writes the records that a skip passes to a dead letter topic, each one once. */
 
 import { randomUUID } from 'node:crypto'
-import { KIB, MIB } from '#broker/base/units'
+import { KIB, MIB } from '#broker/base'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
 import type { Allowance } from '#contract/types/write-plan'
 import { requireDone } from '#logic/changes/single-change'
-import { withGracePeriod } from '../../engines/change/grace-period.ts'
-import { toAppError } from '../../engines/cluster/view/cluster-access.ts'
-import type { HeaderRow } from '../../engines/read/header-rows.ts'
-import { fetchTopicMetadata } from '../../engines/read/scan-ranges.ts'
+import { withGracePeriod } from '../../engines/change/index.ts'
+import { toAppError } from '../../engines/cluster/index.ts'
+import { fetchTopicMetadata, type HeaderRow } from '../../engines/read/index.ts'
 import { NO_KEY_HEADER } from './dead-letter-headers.ts'
 import {
   collectRows,

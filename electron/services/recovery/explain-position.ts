@@ -1,7 +1,7 @@
 /** Reads the records that wait from a commit on, and marks those that stand out. */
 
-import { MIB } from '#broker/base/units'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { MIB } from '#broker/base'
+import { formatBytes } from '#broker/data'
 import { type Caveat, incomplete, type WithCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { PREVIEW_CHARACTERS, type RecordPreview } from '#contract/kafka/messages'

@@ -1,7 +1,6 @@
 /** Decides from the records of its key whether a dead letter is still the last word on that key. */
 import { listMessages } from '#contract/caveat'
-import type { StoredKey, StoredRecord } from '../../engines/write/keys/key-index.ts'
-import type { KeyHistory } from '../../engines/write/keys/stored-keys.ts'
+import type { KeyHistory, StoredKey, StoredRecord } from '../../engines/write/index.ts'
 
 export interface JudgedLetter {
   readonly valueDigest: string | null

@@ -2,14 +2,13 @@
  * Continues the search of a plan to send dead letters back. Kafka cannot lock a topic, so a record can always arrive between a
  * search and a write. Each call of `readArrivals` reads only what the topics have received since the search before it.
  */
-import { KafkaError } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { asSentence } from '#broker/data/text/sentence'
+
+import { describeError } from '#broker/base'
+import { asSentence } from '#broker/data'
+import { KafkaError } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { SendBackPlan } from '#contract/kafka/recovery'
-import { KeyIdentities } from '../../engines/write/keys/key-identity.ts'
-import type { StoredKey } from '../../engines/write/keys/key-index.ts'
-import { SEARCH_LIMITS, StoredKeys } from '../../engines/write/keys/stored-keys.ts'
+import { KeyIdentities, SEARCH_LIMITS, type StoredKey, StoredKeys } from '../../engines/write/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { positionKey } from './sent-store.ts'
 import { WaitingLetters } from './waiting-letters.ts'

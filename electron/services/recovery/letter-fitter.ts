@@ -1,17 +1,20 @@
 /** Applies the write plans of their targets to dead letters. Only a value that the user has edited gets other bytes. */
-import type { KafkaClient } from '#broker'
-import { assert } from '#broker/base/assert'
-import type { Int64 } from '#broker/base/int64'
-import { findEnvelope } from '#broker/data/paths/wrappers'
+
+import { assert, type Int64 } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { findEnvelope } from '#broker/data'
 import { advice, type Caveat } from '#contract/caveat'
 import type { PayloadInput } from '#contract/kafka/producing'
 import { withPartitioner } from '#contract/types/write-plan'
-import { PARTITIONERS } from '../../engines/cluster/view/key-partition.ts'
-import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
-import { KeyFollower, type PlacedRecord } from '../../engines/write/keys/key-follower.ts'
-import { createPayloadEncoder } from '../../engines/write/payload-encoder.ts'
-import { readWritePlan } from '../../engines/write/plan-write.ts'
-import { TopicFitter } from '../../engines/write/topic-fitter.ts'
+import { PARTITIONERS } from '../../engines/cluster/index.ts'
+import type { SchemaDecoders } from '../../engines/decode/index.ts'
+import {
+  createPayloadEncoder,
+  KeyFollower,
+  type PlacedRecord,
+  readWritePlan,
+  TopicFitter,
+} from '../../engines/write/index.ts'
 import { readTopicFormats } from '../../store/topic-formats.ts'
 import type { RawLetter } from './check-letters.ts'
 import { restoreOriginal } from './dead-letter-headers.ts'

@@ -2,9 +2,9 @@
  * Marks the records that do not decode, or that differ from their neighbours. The group has processed the records before its
  * commit, so they are the better model: what one of them has is no difference, and all later records may be broken.
  */
-import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/data/paths/json-outline'
+import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/data'
 import type { PayloadPreview } from '#contract/kafka/messages'
-import type { HeaderRow } from '../../engines/read/header-rows.ts'
+import type { HeaderRow } from '../../engines/read/index.ts'
 
 /** A trait is usual if at least this share of the model has it. */
 const USUAL_SHARE = 0.75

@@ -1,9 +1,9 @@
 /** Reads the dead letters that a user wants to send back, and checks them. Each is checked, or counted as not checked. */
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { SendBackPlan } from '#contract/kafka/recovery'
-import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
+import type { SchemaDecoders } from '../../engines/decode/index.ts'
 import { checkLetters, type RawLetter } from './check-letters.ts'
 import { KeyWatch } from './key-watch.ts'
 import { LetterFitter, type RestoredRecord } from './letter-fitter.ts'

@@ -1,9 +1,9 @@
 /** The dead letter of a share group lacks the headers of its record, and by default also the key and the value. */
 import { isDeepStrictEqual } from 'node:util'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import type { HeaderRow } from '../../engines/read/header-rows.ts'
+import type { HeaderRow } from '../../engines/read/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { restoreOriginal } from './dead-letter-headers.ts'
 import { collectRows, type RecoveryContext, toBytes } from './recovery-context.ts'

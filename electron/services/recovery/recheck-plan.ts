@@ -1,6 +1,6 @@
 /** Decides what the records that have arrived since a plan mean for a write, and describes them. */
-import { countOf } from '#broker/base/count-of'
-import { formatNames } from '#broker/data/text/format-names'
+import { countOf } from '#broker/base'
+import { formatNames } from '#broker/data'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { NewerRecordChoices } from '#contract/kafka/recovery'
 import type { Arrival } from './key-watch.ts'

@@ -1,8 +1,7 @@
 /** Remembers when Send back and Skip have written to a topic. In the demo they move the demo's own records, so it keeps such a topic. */
 
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import type { Application } from '#broker/model/applications/application'
+import { BoundedCache, type Clock } from '#broker/base'
+import type { Application } from '#broker/model'
 import type { ConnectionId } from '#contract/values'
 
 const MAX_TOPICS = 1_000

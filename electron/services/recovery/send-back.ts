@@ -3,25 +3,21 @@
  * a failure.
  */
 
-import { KafkaError } from '#broker'
-import { countOf } from '#broker/base/count-of'
-import { describeError } from '#broker/base/logger'
-import { raceAbort } from '#broker/base/race-abort'
-import { KIB } from '#broker/base/units'
+import { countOf, describeError, KIB, raceAbort } from '#broker/base'
+import { KafkaError } from '#broker/protocol'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import { AppError, listChoices } from '#contract/errors'
-import { withGracePeriod } from '../../engines/change/grace-period.ts'
 import {
   describeWriteFailure,
+  RecordWrite,
   runLoggedChange,
   toBatchOutcomeFields,
-} from '../../engines/change/logged-change.ts'
-import { RecordWrite } from '../../engines/change/record-write.ts'
-import { withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
-import type { HeaderRow } from '../../engines/read/header-rows.ts'
-import { fetchTopicMetadata } from '../../engines/read/scan-ranges.ts'
-import { withFurtherTombstones } from '../../engines/write/keys/key-follower.ts'
+  withGracePeriod,
+} from '../../engines/change/index.ts'
+import { withAppErrors } from '../../engines/cluster/index.ts'
+import type { SchemaDecoders } from '../../engines/decode/index.ts'
+import { fetchTopicMetadata, type HeaderRow } from '../../engines/read/index.ts'
+import { withFurtherTombstones } from '../../engines/write/index.ts'
 import type { KeyWatch } from './key-watch.ts'
 import { LetterFitter, type RestoredRecord } from './letter-fitter.ts'
 import { planSendBack } from './plan-send-back.ts'

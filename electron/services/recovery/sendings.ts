@@ -1,5 +1,5 @@
 /** Keeps two windows, or a window and a command, from sending the same letter without knowing of each other. */
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import type { Database } from '../../store/database.ts'
 import type { InputOf } from './recovery-context.ts'
 import { positionKey, readSent, sourceKey } from './sent-store.ts'

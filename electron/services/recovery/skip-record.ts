@@ -3,13 +3,12 @@
  * back, so all that could refuse the commit is checked before.
  */
 
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { listResetPermissions } from '#contract/kafka/access'
 import { requireResetResult, toResetInput } from '#logic/changes/single-change'
-import { toTopicKey } from '../../engines/change/identity.ts'
-import { assertGroupIsEmpty } from '../../engines/cluster/offsets/change-offsets.ts'
-import { readPositions } from '../../engines/cluster/offsets/group-positions.ts'
+import { toTopicKey } from '../../engines/change/index.ts'
+import { assertGroupIsEmpty, readPositions } from '../../engines/cluster/index.ts'
 import { copyRecords } from './copy-skipped.ts'
 import { collectRows, type InputOf, type RecoveryContext } from './recovery-context.ts'
 

@@ -1,6 +1,6 @@
 /** Shortens a record for a list. */
 import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
-import type { HeaderRow } from '../../engines/read/header-rows.ts'
+import type { HeaderRow } from '../../engines/read/index.ts'
 
 export function toPreview(headerRow: HeaderRow, maxCharacters: number): RecordPreview {
   const { headers: _headers, ...row } = headerRow

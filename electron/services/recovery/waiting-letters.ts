@@ -1,6 +1,6 @@
 /** Finds the letters that some keys can concern, so that a check costs as much as the new records, and not as all letters. */
-import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import type { KeyIdentities } from '../../engines/write/keys/key-identity.ts'
+import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol'
+import type { KeyIdentities } from '../../engines/write/index.ts'
 
 /** So many keys are decoded before other work gets its turn. */
 const SLICE_KEYS = 1_000

@@ -1,7 +1,7 @@
 /** The `roles` service. */
 import type { AppServices } from '#contract'
-import { readRoles } from '../../engines/change/role-topic.ts'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { readRoles } from '../../engines/change/index.ts'
+import { type ClusterAccess, withAppErrors } from '../../engines/cluster/index.ts'
 
 export function createRolesService(access: ClusterAccess): AppServices['roles'] {
   return {

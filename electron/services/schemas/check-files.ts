@@ -1,7 +1,7 @@
 /** Checks schema files that import each other, as if they were registered in the order of their imports. */
 import path from 'node:path'
-import { parseSubject, qualifySubject } from '#broker/client/registry/subject-name'
-import { isBuiltInImport } from '#broker/data/serde/protobuf/parse-protobuf'
+import { parseSubject, qualifySubject } from '#broker/client'
+import { isBuiltInImport } from '#broker/data/serde'
 import type { DraftCheck, SchemaFile, SchemaReference, SchemaText } from '#contract/kafka/schemas'
 import { type PendingSchemas, toDraftReferences, toVersionKey } from './parse-schema.ts'
 import { isPathOf, outlineSchema, type SchemaOutline, toContentKey } from './schema-outline.ts'

@@ -3,12 +3,17 @@
  * filled with a default, missing or misread.
  */
 
-import { PayloadError } from '#broker/data/payload-error'
-import { type JsonValue, parseExactJson, stringifyExactly } from '#broker/data/serde/json-text/exact-json'
-import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
-import type { SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
+import { PayloadError } from '#broker/data'
+import {
+  type JsonValue,
+  openSchemaCodec,
+  parseExactJson,
+  type SchemaCodec,
+  type SchemaText,
+  stringifyExactly,
+} from '#broker/data/serde'
 import type { DraftImpact, FieldChange } from '#contract/kafka/schemas'
-import type { SchemaDecoders } from '../../engines/decode/schema-decoders.ts'
+import type { SchemaDecoders } from '../../engines/decode/index.ts'
 import { type ChangedField, changesValue } from './fields/changes-value.ts'
 import { compareFields, listComparableFields, listFields, pairFields } from './fields/compare-fields.ts'
 import type { ListedField } from './fields/field-list.ts'

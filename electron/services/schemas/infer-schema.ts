@@ -1,7 +1,7 @@
 /** Infers a draft schema from JSON values. */
 
-import { type JsonNode } from '#broker/data/json/json-node'
-import { inferShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '#broker/data/serde/json-text/shape'
+import type { JsonNode } from '#broker/data'
+import { inferShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '#broker/data/serde'
 import type { SchemaType } from '#contract/kafka/schemas'
 
 type Scalar = 'null' | 'boolean' | 'integer' | 'number' | 'string'

@@ -1,7 +1,7 @@
 /** Reads the JSON text of a schema as a tree with positions. */
 
-import { getJsonProperty, type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
-import { blankComments } from '#broker/data/serde/json-text/exact-json'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '#broker/data'
+import { blankComments } from '#broker/data/serde'
 
 /** Parses the text of a schema, which may contain comments. @throws PayloadError. */
 export function parseJsonText(text: string): JsonNode {

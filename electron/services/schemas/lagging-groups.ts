@@ -1,20 +1,18 @@
 /** Finds the consumer groups that have lag, and estimates which schema versions their unread records use. */
 
-import { type KafkaClient, readRecord } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { partitionKey } from '#broker/base/partition-key'
-import type { Random } from '#broker/base/random'
+import { type Clock, partitionKey, type Random } from '#broker/base'
+import { type KafkaClient, readRecord } from '#broker/client'
 import type { WithCaveats } from '#contract/caveat'
 import type { LaggingGroup } from '#contract/kafka/schemas'
 import { GroupId } from '#contract/values'
 import {
   computeLag,
   type GroupWithOffsets,
+  listGroupsOfAllCoordinators,
+  listUnreadGroups,
+  readEndOffsets,
   readGroupsWithOffsets,
-} from '../../engines/cluster/offsets/group-offsets.ts'
-import { readEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
-import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
-import { listUnreadGroups } from '../../engines/cluster/view/result-caveats.ts'
+} from '../../engines/cluster/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { payloadsOf } from './newest-payloads.ts'
 import type { SubjectTopics } from './subject-topics.ts'

@@ -1,8 +1,7 @@
 /** Maps compatibility and syntax errors to positions in the text of a draft (the schema that the user is editing). */
 
-import { getJsonProperty, type JsonNode, positionAt } from '#broker/data/json/json-node'
-import { PayloadError } from '#broker/data/payload-error'
-import { InvalidSchemaError } from '#broker/data/serde/schema-source'
+import { getJsonProperty, type JsonNode, PayloadError, positionAt } from '#broker/data'
+import { InvalidSchemaError } from '#broker/data/serde'
 import type { VersionProblem } from '#broker/ecosystem/registry/index'
 import type { SchemaType, TextPosition } from '#contract/kafka/schemas'
 import { nameOf, parseJsonText, splitJsonPointer } from './json-text.ts'

@@ -1,13 +1,11 @@
 /** Reads the keys or values of the newest records of a topic. */
 
-import { type KafkaClient, type PartitionReader, planRanges, pollRanges, type RecordView } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import type { Random } from '#broker/base/random'
-import { MIB } from '#broker/base/units'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { type Clock, MIB, type Random } from '#broker/base'
+import { type KafkaClient, type PartitionReader, planRanges, pollRanges } from '#broker/client'
+import type { RecordView, SchemaIdOrGuid } from '#broker/protocol'
 import { AppError } from '#contract/errors'
-import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
-import { findSchemaPayload, type PayloadPart } from '../../engines/decode/schema-payload.ts'
+import { isRefusal } from '../../engines/cluster/index.ts'
+import { findSchemaPayload, type PayloadPart } from '../../engines/decode/index.ts'
 
 /** The `maxWaitMs` of each fetch request. */
 const FETCH_WAIT_MS = 100

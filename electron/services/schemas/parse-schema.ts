@@ -1,11 +1,11 @@
 /** Parses schemas with the rules of the built-in registry. */
 
-import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-name'
-import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde/schema-source'
+import { DEFAULT_CONTEXT, parseSubject } from '#broker/client'
+import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde'
 import { type ParsedSchema, schemaFormats } from '#broker/ecosystem/registry/index'
 import { AppError } from '#contract/errors'
 import type { SchemaReference, SchemaText } from '#contract/kafka/schemas'
-import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
+import type { RegistryReader } from '../../engines/decode/index.ts'
 
 /** A schema with the texts of all schemas that it references. */
 export interface ResolvedSchema {

@@ -1,5 +1,5 @@
 /** Finds messages and fields in the text of a `.proto` file. */
-import { type ProtoToken, protoTokens } from '#broker/data/serde/protobuf/proto-tokens'
+import { type ProtoToken, protoTokens } from '#broker/data/serde'
 
 /**
  * Returns the character offset of a declaration, or null. `path` lists nested message names, then a field number or

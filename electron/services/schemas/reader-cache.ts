@@ -1,9 +1,8 @@
-import { systemRuntime } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
+import { BoundedCache } from '#broker/base'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
-import { openRegistry } from '../../engines/decode/open-registry.ts'
-import { RegistryReader } from '../../engines/decode/registry-reader.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
+import { openRegistry, RegistryReader } from '../../engines/decode/index.ts'
 
 /** Maximum number of registries with cached schemas. The least recently used registry is removed first. */
 const MAX_REGISTRIES = 16

@@ -1,8 +1,7 @@
 /** Finds the names that a schema declares and imports. It works without the imports, so it cannot use the parser of the registry. */
 import path from 'node:path'
-import { getJsonProperty } from '#broker/data/json/json-node'
-import { namespaceOf, toFullName } from '#broker/data/serde/avro/parse-avro'
-import { blankComments, sortedJson, toJsonValue } from '#broker/data/serde/json-text/exact-json'
+import { getJsonProperty } from '#broker/data'
+import { blankComments, namespaceOf, sortedJson, toFullName, toJsonValue } from '#broker/data/serde'
 import { walkAvroNames } from '#broker/ecosystem/registry/index'
 import type { SchemaText } from '#contract/kafka/schemas'
 import { tryParseJsonText } from './locate-problem.ts'

@@ -1,28 +1,28 @@
 /** Implements the `schemas` service in the `schema-reader` thread. */
 
 import { distance as editDistance } from 'fastest-levenshtein'
-import { type KafkaClient, systemRuntime } from '#broker'
-import { assert } from '#broker/base/assert'
-import { askVerdict } from '#broker/client/registry/ask-verdict'
-import { listSchemas } from '#broker/client/registry/list-schemas'
-import { listSubjects } from '#broker/client/registry/list-subjects'
+import { assert } from '#broker/base'
 import {
+  askVerdict,
   DEFAULT_CONTEXT,
   findUrlContext,
+  type KafkaClient,
+  listSchemas,
+  listSubjects,
   parseSubject,
   qualifyReferences,
   qualifySubject,
-} from '#broker/client/registry/subject-name'
-import type { RegisteredVersion } from '#broker/client/registry/whole-schema'
-import { findNearestName } from '#broker/data/text/nearest-name'
+  type RegisteredVersion,
+} from '#broker/client'
+import { findNearestName } from '#broker/data'
+import { systemRuntime } from '#broker/system'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { SchemaText } from '#contract/kafka/schemas'
 import { MAX_PROBLEMS_PER_LEVEL } from '#contract/kafka/schemas'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
-import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
-import { createSchemaCache } from '../../engines/decode/schema-decoders.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
+import { createSchemaCache, type RegistryReader } from '../../engines/decode/index.ts'
 import { type CheckedVersion, checkCompatibilityLevels } from './check-draft.ts'
 import { checkFiles } from './check-files.ts'
 import { ImpactCounter } from './draft-impact.ts'

@@ -7,7 +7,7 @@ import { z } from 'zod'
 import type { AppServices } from '#contract'
 import { query, stream } from '#contract/define'
 import { schemas } from '#contract/kafka/schemas'
-import type { ClusterAddress } from '../../engines/cluster/view/cluster-access.ts'
+import type { ClusterAddress } from '../../engines/cluster/index.ts'
 
 type Schemas = AppServices['schemas']
 type Method = keyof Schemas

@@ -3,14 +3,13 @@
  * the app.
  */
 
-import { findSubject } from '#broker/client/registry/find-subject'
-import { listSubjects } from '#broker/client/registry/list-subjects'
-import { ServiceError } from '#broker/system/http/service-error'
+import { findSubject, listSubjects } from '#broker/client'
+import { ServiceError } from '#broker/system'
 import type { AppServices } from '#contract'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../../engines/cluster/index.ts'
 import type { ServiceThread } from '../../runtime/service-thread.ts'
 import { createReaderCache } from './reader-cache.ts'
 import type { schemasContract } from './schemas-contract.ts'

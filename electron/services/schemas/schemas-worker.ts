@@ -1,6 +1,6 @@
 /** The `schema-reader` thread. */
-import { runWorker } from '#broker/system/threads/run-worker'
-import { ClientCache } from '../../engines/cluster/view/client-cache.ts'
+import { runWorker } from '#broker/system'
+import { ClientCache } from '../../engines/cluster/index.ts'
 import { servePort } from '../../runtime/serve-port.ts'
 import { createSchemaReader } from './schema-reader.ts'
 import { schemasContract } from './schemas-contract.ts'

@@ -1,9 +1,9 @@
 /** Finds subjects by the names of their fields, or by a schema id. */
 import { z } from 'zod'
-import { matchesFilter } from '#broker/data/text/list-filter'
-import { nullIfNotFound } from '#broker/system/http/service-error'
+import { matchesFilter } from '#broker/data'
+import { nullIfNotFound } from '#broker/system'
 import { AppError } from '#contract/errors'
-import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
+import type { RegistryReader } from '../../engines/decode/index.ts'
 import { listFields } from './fields/compare-fields.ts'
 import { parseSchema } from './parse-schema.ts'
 

@@ -1,12 +1,10 @@
 /** Reads the rows of the subject list. If a subject cannot be read, its row contains the error. */
-import { describeError } from '#broker/base/logger'
-import type { SubjectVersion } from '#broker/client/registry/list-schemas'
-import { listSubjects } from '#broker/client/registry/list-subjects'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
-import { nullIfStatus } from '#broker/system/http/service-error'
+import { describeError } from '#broker/base'
+import { listSubjects, MAX_PARALLEL_SUBJECTS, SubjectBatch, type SubjectVersion } from '#broker/client'
+import { nullIfStatus } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { SubjectDetails, SubjectSummary } from '#contract/kafka/schemas'
-import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
+import type { RegistryReader } from '../../engines/decode/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { parseSchema, toVersionKey } from './parse-schema.ts'
 

@@ -1,11 +1,10 @@
 /** Finds the topics that use a subject, for all three subject name strategies. */
-import { type KafkaClient, systemRuntime } from '#broker'
-import { findTopicOfSubject } from '#broker/client/registry/subject-name'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { findTopicOfSubject, type KafkaClient } from '#broker/client'
+import type { SchemaIdOrGuid } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { MAX_SAMPLED_TOPICS } from '#contract/kafka/schemas'
-import { abortAfter } from '../../engines/cluster/view/link.ts'
-import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
-import type { PayloadPart } from '../../engines/decode/schema-payload.ts'
+import { abortAfter } from '../../engines/cluster/index.ts'
+import type { PayloadPart, RegistryReader } from '../../engines/decode/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { readNewestPayloads } from './newest-payloads.ts'
 

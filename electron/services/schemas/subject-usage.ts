@@ -3,12 +3,12 @@
  * consumer groups.
  */
 import type { z } from 'zod'
-import { DEFAULT_CONTEXT, parseSubject } from '#broker/client/registry/subject-name'
-import { nullIfNotFound } from '#broker/system/http/service-error'
+import { DEFAULT_CONTEXT, parseSubject } from '#broker/client'
+import { nullIfNotFound } from '#broker/system'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { schemas } from '#contract/kafka/schemas'
-import type { RegistryReader } from '../../engines/decode/registry-reader.ts'
+import type { RegistryReader } from '../../engines/decode/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { type LaggingGroupsOptions, readLaggingGroups } from './lagging-groups.ts'
 import { toVersionKey } from './parse-schema.ts'

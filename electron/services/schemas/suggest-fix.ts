@@ -3,9 +3,8 @@
  * only if the result is valid and solves the problem.
  */
 
-import { getJsonProperty, type JsonNode, positionAt } from '#broker/data/json/json-node'
-import { blankComments } from '#broker/data/serde/json-text/exact-json'
-import { InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde/schema-source'
+import { getJsonProperty, type JsonNode, positionAt } from '#broker/data'
+import { blankComments, InvalidSchemaError, type ReferencedSchema } from '#broker/data/serde'
 import { avroFormat, type VersionProblem } from '#broker/ecosystem/registry/index'
 import type { CompatibilityProblem } from '#contract/kafka/schemas'
 import { childrenOf, nameOf } from './json-text.ts'

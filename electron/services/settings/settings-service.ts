@@ -1,7 +1,6 @@
 /** The `settings` service: reads and writes the settings, and notifies every window. */
-import { describeError } from '#broker/base/logger'
-import { Masker } from '#broker/data/masking/masker'
-import { VALUE_CHECKS } from '#broker/data/masking/value-checks'
+import { describeError } from '#broker/base'
+import { Masker, VALUE_CHECKS } from '#broker/data/masking'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { watchValue } from '../../runtime/watch.ts'

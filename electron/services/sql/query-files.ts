@@ -5,12 +5,11 @@
 import { existsSync } from 'node:fs'
 import fs from 'node:fs/promises'
 import path from 'node:path'
-import { describeError } from '#broker/base/logger'
-import { rename } from '#broker/system/files/held-files'
-import { replaceFile } from '#broker/system/files/replace-file'
+import { describeError } from '#broker/base'
+import { rename, replaceFile } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { decodeTextFile } from '#logic/files/text-file'
-import { DATA_FILE_PATTERN } from '../../engines/sql/resolve-tables.ts'
+import { DATA_FILE_PATTERN } from '../../engines/sql/index.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 
 const MAX_QUERY_BYTES = 400_000

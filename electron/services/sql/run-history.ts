@@ -3,10 +3,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import type { Logger } from '#broker/base/logger'
+import type { Logger } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { SqlRun } from '#contract/kafka/sql'
-import type { StoredResult } from '../../engines/sql/engine-contract.ts'
+import type { StoredResult } from '../../engines/sql/index.ts'
 import { JsonStore } from '../../store/json-store.ts'
 import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'
 

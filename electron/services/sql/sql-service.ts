@@ -6,9 +6,7 @@
 import { createHash, randomUUID } from 'node:crypto'
 import fs from 'node:fs/promises'
 import path from 'node:path'
-import type { Clock } from '#broker/base/clock'
-import { describeError, type Logger } from '#broker/base/logger'
-import { GIB } from '#broker/base/units'
+import { type Clock, describeError, GIB, type Logger } from '#broker/base'
 import type { AppServices } from '#contract'
 import type { MaskingRules } from '#contract/app/settings'
 import { approximate, type Caveat, mergeCaveats, withSubject } from '#contract/caveat'
@@ -28,31 +26,33 @@ import {
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { withPartitioner } from '#contract/types/write-plan'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
-import { Outage } from '../../engines/cluster/view/outage.ts'
-import { createSchemaCache, type SchemaCache } from '../../engines/decode/schema-decoders.ts'
+import { type ClusterAccess, Outage, withAppErrors } from '../../engines/cluster/index.ts'
+import { createSchemaCache, type SchemaCache } from '../../engines/decode/index.ts'
 import {
+  bindParameters,
+  DATA_FILE_PATTERN,
+  describeNeeds,
   type EngineSettings,
   engineContract,
   type FileSource,
+  KAFKA_TABLES,
   type ProduceCall,
   type RowSource,
+  resolveTables,
+  SIZE_COLUMN_PATTERN,
   type SqlLimits,
+  type TableContext,
   type TopicSource,
-} from '../../engines/sql/engine-contract.ts'
-import { KAFKA_TABLES } from '../../engines/sql/kafka-tables.ts'
-import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from '../../engines/sql/resolve-tables.ts'
-import { withSqlErrors } from '../../engines/sql/sql-errors.ts'
-import { bindParameters } from '../../engines/sql/statements/parse-statement.ts'
-import { describeNeeds, type TableContext } from '../../engines/sql/table-context.ts'
-import { SIZE_COLUMN_PATTERN } from '../../engines/sql/topics/topic-content.ts'
+  type TopicTable,
+  withSqlErrors,
+} from '../../engines/sql/index.ts'
 import {
   describeLostEncoding,
   findProduceTarget,
   type ProduceTarget,
+  readConfigs,
   withoutHabits,
-} from '../../engines/write/produce-target.ts'
-import { readConfigs } from '../../engines/write/topic-sample.ts'
+} from '../../engines/write/index.ts'
 import { APP_WORKERS } from '../../runtime/app-workers.ts'
 import { isForeignFileName } from '../../runtime/export-file.ts'
 import type { JobRunner } from '../../runtime/job-runner.ts'

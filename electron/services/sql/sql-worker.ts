@@ -1,7 +1,6 @@
 /** The `sql-engine` thread. */
-import { runWorker } from '#broker/system/threads/run-worker'
-import { engineContract } from '../../engines/sql/engine-contract.ts'
-import { SqlEngine } from '../../engines/sql/sql-engine.ts'
+import { runWorker } from '#broker/system'
+import { engineContract, SqlEngine } from '../../engines/sql/index.ts'
 import { servePort } from '../../runtime/serve-port.ts'
 
 await runWorker(async (_data: null, port) => {

@@ -1,18 +1,18 @@
 /** The `streamDebug` service: a client of the routes in `broker/ecosystem/ksql/server/debug-routes.ts`. It adds masking. */
 
 import { z } from 'zod'
-import { Masker } from '#broker/data/masking/masker'
+import { Masker } from '#broker/data/masking'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { ksql } from '#contract/kafka/ksql'
 import { DryRunEvent, Field, streamDebug } from '#contract/kafka/stream-debug'
 import {
+  type ClusterAccess,
   createKsqlRequests,
   type Input,
   type KsqlEndpoints,
-} from '../../engines/cluster/streaming/ksql-requests.ts'
-import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
-import { ColumnMasker } from '../../engines/mask/column-masker.ts'
+} from '../../engines/cluster/index.ts'
+import { ColumnMasker } from '../../engines/mask/index.ts'
 import { writeStateFile } from './write-state-file.ts'
 
 /** Names the query of a call. */

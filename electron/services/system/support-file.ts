@@ -8,7 +8,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { getSystemErrorMap } from 'node:util'
 import { z } from 'zod'
-import { fieldsOf, tryParseJson } from '#broker/base/objects'
+import { fieldsOf, tryParseJson } from '#broker/base'
 import { APP_ROOT } from '../../platform/app-root.ts'
 import type { Platform } from '../../platform/platform.ts'
 

@@ -1,8 +1,8 @@
 /** The `system` service. It returns version and platform information and the changelog, and opens external links. */
 
 import { existsSync } from 'node:fs'
-import { loadKerberos } from '#broker/client/connection/kerberos'
-import type { LoginPrompts } from '#broker/system/http/login-prompts'
+import { loadKerberos } from '#broker/client'
+import type { LoginPrompts } from '#broker/system'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { defaultDataDirectory } from '../../platform/data-directory.ts'

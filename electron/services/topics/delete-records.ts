@@ -1,15 +1,19 @@
 /** Deletes the records before an offset, in partitions of one topic. */
-import type { KafkaError } from '#broker'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
+
+import { assert, type Clock } from '#broker/base'
+import type { KafkaError } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { sentOnce } from '../../engines/change/carry-out.ts'
-import { findReplacement, readIdentities, toTopicKey } from '../../engines/change/identity.ts'
-import { runCheckedRequest } from '../../engines/change/logged-change.ts'
-import { combineErrors, requireApplied } from '../../engines/change/outcome.ts'
-import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'
-import { type ClusterAccess, formatItemError } from '../../engines/cluster/view/cluster-access.ts'
+import {
+  combineErrors,
+  findReplacement,
+  readIdentities,
+  requireApplied,
+  runCheckedRequest,
+  sentOnce,
+  toTopicKey,
+} from '../../engines/change/index.ts'
+import { type ClusterAccess, formatItemError, readStartAndEndOffsets } from '../../engines/cluster/index.ts'
 
 /** @throws AppError unless the result of each partition is known. */
 export async function deleteRecords(

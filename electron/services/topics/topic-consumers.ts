@@ -1,16 +1,19 @@
 /** Finds the groups that read a topic: groups with committed offsets or with a member that subscribes to it. */
 
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import { type Caveat } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import { MAX_CONSUMER_GROUPS, type TopicConsumer } from '#contract/kafka/topics'
-import { readGroupsWithOffsets } from '../../engines/cluster/offsets/group-offsets.ts'
-import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
-import { findSubscribedTopics, listMemberTopics } from '../../engines/cluster/offsets/subscriptions.ts'
-import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
-import { listUnreadGroups } from '../../engines/cluster/view/result-caveats.ts'
+import {
+  type ClusterView,
+  findSubscribedTopics,
+  isRefusal,
+  listGroupsOfAllCoordinators,
+  listMemberTopics,
+  listUnreadGroups,
+  readGroupsWithOffsets,
+  readLags,
+} from '../../engines/cluster/index.ts'
 
 /** Returns the groups that consume a topic, sorted by lag in descending order. */
 export async function readTopicConsumers(

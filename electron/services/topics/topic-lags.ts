@@ -1,14 +1,16 @@
 /** Finds the group with the highest lag on each topic. */
 
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import { type Caveat, explainCaveats } from '#contract/caveat'
 import { numberOf, withDoubt } from '#contract/figure'
 import type { TopicLag } from '#contract/kafka/topics'
-import { readOffsetsOfGroups } from '../../engines/cluster/offsets/group-offsets.ts'
-import { readLags } from '../../engines/cluster/offsets/read-lags.ts'
-import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
-import { listGroupsOfAllCoordinators } from '../../engines/cluster/view/missing-coordinators.ts'
-import { listUnreadGroups } from '../../engines/cluster/view/result-caveats.ts'
+import {
+  type ClusterView,
+  listGroupsOfAllCoordinators,
+  listUnreadGroups,
+  readLags,
+  readOffsetsOfGroups,
+} from '../../engines/cluster/index.ts'
 
 /** Maximum number of groups to read. */
 const MAX_GROUPS = 20_000

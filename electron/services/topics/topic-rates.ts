@@ -5,14 +5,11 @@
  */
 
 import pMap from 'p-map'
-import type { KafkaClient } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
-import { HOUR_MS } from '#broker/base/units'
-import type { TopicPartition } from '#broker/client/client-types'
-import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { HOUR_MS, partitionKey } from '#broker/base'
+import type { KafkaClient, TopicPartition } from '#broker/client'
+import { LATEST_TIMESTAMP } from '#broker/protocol'
 import { RATE_POINTS, type TopicRates } from '#contract/kafka/topics'
-import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
+import { STATS_TIMEOUT_MS, withFollowers } from '../../engines/cluster/index.ts'
 
 /** Maximum number of partitions to read for each topic. The other partitions are assumed to have the same rate. */
 const MAX_SAMPLED_PARTITIONS = 4

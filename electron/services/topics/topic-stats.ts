@@ -1,18 +1,12 @@
 /** Reads the statistics of many topics with few requests. */
 
-import type { ConfigDescription, KafkaClient, TopicMetadata } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import { int64ToJson, maxInt64 } from '#broker/base/int64'
-import { partitionKey } from '#broker/base/partition-key'
-import { DAY_MS } from '#broker/base/units'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, MAX_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { BoundedCache, type Clock, DAY_MS, int64ToJson, maxInt64, partitionKey } from '#broker/base'
+import type { ConfigDescription, KafkaClient, TopicMetadata } from '#broker/client'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, MAX_TIMESTAMP } from '#broker/protocol'
 import { exactFigure, unknownFigure, withDoubt } from '#contract/figure'
 import type { TopicStats } from '#contract/kafka/topics'
 import type { ConnectionId } from '#contract/values'
-import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
-import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
+import { formatItemError, STATS_TIMEOUT_MS, withFollowers } from '../../engines/cluster/index.ts'
 
 const REQUESTED_CONFIGS = ['cleanup.policy', 'retention.ms', 'min.insync.replicas'] as const
 

@@ -1,10 +1,8 @@
-import type { KafkaClient } from '#broker'
-import { EARLIEST_LOCAL_TIMESTAMP, LATEST_TIERED_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import type { KafkaClient } from '#broker/client'
+import { EARLIEST_LOCAL_TIMESTAMP, LATEST_TIERED_TIMESTAMP } from '#broker/protocol'
 import { type Caveat } from '#contract/caveat'
 import type { PartitionTiers } from '#contract/kafka/topics'
-import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
-import { formatItemError } from '../../engines/cluster/view/cluster-access.ts'
-import { describeUnreadPartitions } from '../../engines/cluster/view/result-caveats.ts'
+import { describeUnreadPartitions, formatItemError, STATS_TIMEOUT_MS } from '../../engines/cluster/index.ts'
 
 /** Returns the tiers of the partitions of one topic, by partition. */
 export async function readPartitionTiers(

@@ -3,21 +3,22 @@
  * confirmation checks.
  */
 
-import type { KafkaClient, TopicMetadata } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import type { Clock } from '#broker/base'
+import type { KafkaClient, TopicMetadata } from '#broker/client'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/kafka/topics'
-import { STATS_TIMEOUT_MS } from '../../engines/cluster/offsets/read-offsets.ts'
 import {
   type ClusterAccess,
+  describeHiddenSizes,
+  describeUnreadPartitions,
   formatItemError,
+  STATS_TIMEOUT_MS,
+  toConfigEntries,
   withAppErrors,
-} from '../../engines/cluster/view/cluster-access.ts'
-import { toConfigEntries } from '../../engines/cluster/view/config-entries.ts'
-import { withFollowers } from '../../engines/cluster/view/followers.ts'
-import { describeHiddenSizes, describeUnreadPartitions } from '../../engines/cluster/view/result-caveats.ts'
+  withFollowers,
+} from '../../engines/cluster/index.ts'
 import { deleteRecords } from './delete-records.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'

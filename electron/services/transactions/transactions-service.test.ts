@@ -2,7 +2,10 @@
 
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type KafkaClient, KafkaError, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import type { KafkaClient } from '#broker/client'
+import { type RunningCluster, startCluster } from '#broker/launch'
+import { KafkaError } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import type { ClusterAccess } from '../../engines/cluster/view/cluster-access.ts'
 import { ClusterView } from '../../engines/cluster/view/cluster-view.ts'

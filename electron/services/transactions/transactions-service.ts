@@ -1,24 +1,27 @@
 /** The `transactions` service: lists and aborts open and hanging transactions. */
 
-import type { ClusterMetadata, KafkaClient, KafkaError } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { int64FromJson, int64ToJson } from '#broker/base/int64'
-import { SECOND_MS } from '#broker/base/units'
-import { plural } from '#broker/data/text/format-number'
+import { type Clock, int64FromJson, int64ToJson, SECOND_MS } from '#broker/base'
+import type { ClusterMetadata, KafkaClient } from '#broker/client'
+import { plural } from '#broker/data'
+import type { KafkaError } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { incomplete, toFailureCaveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { MAX_PRODUCER_PARTITIONS, type Producer } from '#contract/kafka/transactions'
-import { sentOnce } from '../../engines/change/carry-out.ts'
-import { readIdentities } from '../../engines/change/identity.ts'
-import { runCheckedRequest } from '../../engines/change/logged-change.ts'
-import { APPLIED, requireApplied } from '../../engines/change/outcome.ts'
-import { isRefusal } from '../../engines/cluster/rights/refusals.ts'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import {
+  APPLIED,
+  readIdentities,
+  requireApplied,
+  runCheckedRequest,
+  sentOnce,
+} from '../../engines/change/index.ts'
 import {
   addOfflineCoordinators,
+  type ClusterAccess,
+  isRefusal,
   TRANSACTIONS_TOPIC,
-} from '../../engines/cluster/view/missing-coordinators.ts'
+  withAppErrors,
+} from '../../engines/cluster/index.ts'
 
 /**
  * How long a transaction can stay open after its timeout before it counts as overdue. The grace period is needed

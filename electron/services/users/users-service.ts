@@ -1,7 +1,7 @@
 /** The `users` service: lists users with SCRAM credentials. */
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import type { AppServices } from '#contract'
-import { type ClusterAccess, withAppErrors } from '../../engines/cluster/view/cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../../engines/cluster/index.ts'
 
 export function createUsersService(access: ClusterAccess): AppServices['users'] {
   return {

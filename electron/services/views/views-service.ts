@@ -4,7 +4,7 @@
  */
 import path from 'node:path'
 import { z } from 'zod'
-import type { Logger } from '#broker/base/logger'
+import type { Logger } from '#broker/base'
 import type { AppServices } from '#contract'
 import {
   isSameStar,

@@ -2,7 +2,7 @@
  * Fills a cluster like a company's. It uses only Kafka's protocol and the usual REST APIs, so it also fills Apache Kafka.
  * `npm run dev -- --company` starts the app on it.
  */
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { type Acl, OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
 import { DEAD_LETTER_TOPIC, toDeadLetter } from './dead-letters.ts'
 import { drawFacts } from './facts.ts'

@@ -1,7 +1,7 @@
 /** The four large topics of the company. A record depends only on its index, so a test can ask for the id that it contains. */
 import avro from 'avsc'
 import protobuf from 'protobufjs'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import type { BatchRecord } from '#broker/client/producer/producer-types'
 import { toChangeEvent } from './change-events.ts'
 import { drawFacts, type Facts } from './facts.ts'

@@ -1,6 +1,6 @@
 /** The running applications of the company: two producers, and two members of a group that keeps up. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import type { CompanyCluster } from './company.ts'
 import { drawFacts } from './facts.ts'
 import { toShipment } from './large-topics.ts'

@@ -1,6 +1,6 @@
 /** Calls to the REST APIs of the registry, Connect and ksqlDB. */
 import { z } from 'zod'
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import type { HttpEndpoint } from '#broker/system/http/http-client'
 import { ServiceClient, type ServiceRequest } from '#broker/system/http/service-client'
 

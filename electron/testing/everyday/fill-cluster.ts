@@ -1,9 +1,10 @@
 /** Fills any cluster, registry and Connect worker for the jobs of `jobs.ts`, at a chosen size. */
 
 import { z } from 'zod'
-import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { waitUntil } from '#broker/base/wait-until'
+import type { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { toKafkaAcl } from '../../engines/cluster/rights/acl-values.ts'
 import { inParallel } from '../../runtime/in-parallel.ts'
 import { callRegistry } from '../generated-subjects.ts'

@@ -1,5 +1,5 @@
 /** One connection of the app, with its own link and login, so that several cases can run at the same time. */
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { throwFirstError } from '#broker/client/failures'
 import {
   type Acl,

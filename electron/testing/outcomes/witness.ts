@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { throwFirstError } from '#broker/client/failures'
 import { describeClientQuotas } from '#broker/protocol/generated/describe-client-quotas'
 

@@ -1,5 +1,5 @@
 /** Reads the past of a group as its page does, and keeps what would be stored. */
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../../engines/cluster/view/cluster-view.ts'
 import type { HistoryStore, StoredMemberSpan } from '../../services/history/history-store.ts'

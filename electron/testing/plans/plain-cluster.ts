@@ -1,9 +1,10 @@
 /** Reads and changes a whole cluster with the plain client and plain HTTP, without the services of the app. */
 import assert from 'node:assert/strict'
 import { z } from 'zod'
-import { KafkaClient, systemRuntime } from '#broker'
 import type { Random } from '#broker/base/random'
+import { KafkaClient } from '#broker/client'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
+import { systemRuntime } from '#broker/system'
 
 /** Everything that a cluster has, by paths such as `topic/a/config/retention.ms`. */
 export type Facts = Record<string, string>

@@ -1,7 +1,8 @@
 /** Loads the topics of the fixture into the empty local cluster of a running app. The argument is its data directory. */
 import { execFileSync } from 'node:child_process'
 import path from 'node:path'
-import { KafkaClient, systemRuntime } from '#broker'
+import { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { loadRealData } from './real-data.ts'
 
 const runLoupe = (...args: string[]) =>

@@ -5,8 +5,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import type { KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
+import type { KafkaClient } from '#broker/client'
 
 export const REAL_DATA_FILE = path.join(import.meta.dirname, 'records.json.gz')
 

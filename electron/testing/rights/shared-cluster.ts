@@ -1,8 +1,8 @@
 /** A cluster that two teams share, with a super user and logins that have few rights. Nothing in it changes by itself. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaClient, systemRuntime } from '#broker'
 import type { Random } from '#broker/base/random'
+import { KafkaClient } from '#broker/client'
 import {
   type Acl,
   CLUSTER_RESOURCE_NAME,
@@ -11,6 +11,7 @@ import {
   PERMISSION,
   RESOURCE,
 } from '#broker/security/acl'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { AppClient } from '#contract'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connections'

@@ -1,6 +1,7 @@
 /** The ways in which a broker fails a laptop. */
-import { KafkaClient } from '#broker'
+
 import type { NetworkErrorCode } from '#broker/base/network'
+import { KafkaClient } from '#broker/client'
 import { BROKER_PORT } from '#broker/testing/simulation/scenario'
 import { isLaptop, type SickCluster } from './sick-cluster.ts'
 import { TOPIC } from './sick-topic.ts'

@@ -1,8 +1,8 @@
 /** Everyday jobs on Loupe's real services. Each compares its result with the truth, and rejects if it is silently wrong. */
 import assert from 'node:assert/strict'
-import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
+import type { KafkaClient } from '#broker/client'
 import type { ScanEvent, ScanInput } from '#contract/kafka/messages'
 import { ConnectionId } from '#contract/values'
 import { readStartAndEndOffsets } from '../../engines/cluster/offsets/read-offsets.ts'

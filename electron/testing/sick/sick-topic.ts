@@ -1,5 +1,5 @@
 /** The records, transactions and groups that the jobs of `sick-jobs.ts` read, on a simulated or a real cluster. */
-import type { KafkaClient, SentRecord } from '#broker'
+import type { KafkaClient, SentRecord } from '#broker/client'
 import { throwFirstError } from '#broker/client/failures'
 
 export const TOPIC = 'prod.eu-west-1.checkout.customer-order-placed.v1'

@@ -1,5 +1,4 @@
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import type { BrokerDiagnosis, TestStep } from '#contract/types/connection-checks'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'

@@ -1,5 +1,5 @@
 import { Unplug } from 'lucide-react'
-import { formatAgo } from '#broker/data/text/format-duration'
+import { formatAgo } from '#broker/data'
 import { isLocalId } from '#contract/values'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'

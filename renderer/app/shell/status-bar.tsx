@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { SilentBroker } from '#contract/kafka/brokers'
 import { countFiringAlerts } from '#contract/kafka/metrics'
 import { findSilentBrokers, summarizeSilence } from '#logic/health/broker-problems'

@@ -1,4 +1,4 @@
-import { NEEDS_OPERATION } from '#broker/model/fixed-phrases'
+import { NEEDS_OPERATION } from '#broker/model'
 import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { ErrorState, type ErrorStateProps } from '../../ui/empty-state.tsx'

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import {
   ACL_WILDCARD,
   aclText,

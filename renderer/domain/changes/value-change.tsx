@@ -1,4 +1,4 @@
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import type { ChangePreview } from '#contract/kafka/changes'
 import { readableConfigValue } from '#logic/changes/config-units'
 import './change-preview.css'

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { Application } from '#broker/model/applications/application'
+import type { Application } from '#broker/model'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

@@ -1,6 +1,5 @@
 import { useMemo, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { formatInteger, matchesFilter } from '#broker/data'
 import { type ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/types/cluster-map'
 import type { ConnectionId } from '#contract/values'
 import { useContractStream } from '../../bridge/contract-requests.ts'

@@ -1,4 +1,4 @@
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import type { ClusterEventDetail } from '#contract/types/cluster-map'
 import type { StateTone } from '../../ui/badge.tsx'
 

@@ -1,5 +1,4 @@
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import type { ClusterMap } from '#contract/types/cluster-map'
 import { StateDot } from '../../ui/badge.tsx'
 import { Timestamp } from '../values/values.tsx'

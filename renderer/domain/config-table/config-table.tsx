@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter } from '#broker/data'
 import type { ConfigEntry } from '#contract/kafka/brokers'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/fields/filter-box.tsx'

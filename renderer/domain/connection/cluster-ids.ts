@@ -1,6 +1,6 @@
 /** The cluster id of each connection. It is remembered, so that a link finds its connection without contacting all of them. */
 import { useEffect } from 'react'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf } from '#broker/base'
 import { asText, readStored, writeStored } from '../../lib/local-store.ts'
 import { useLocalOutlines } from '../local-cluster/local-cluster-context.tsx'
 import { useConnections } from './connection-context.tsx'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { fieldsOf } from '#broker/base/objects'
-import { formatPercent } from '#broker/data/text/format-number'
+import { fieldsOf } from '#broker/base'
+import { formatPercent } from '#broker/data'
 import { UPLOAD_CHUNK_BYTES } from '#contract/kafka/copy'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { readBase64 } from '../../lib/read-base64.ts'

@@ -1,4 +1,4 @@
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { decodeTextFile } from '#logic/files/text-file'
 

@@ -1,4 +1,4 @@
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import { exactFigure, type Figure, isZero } from '#contract/figure'
 import { FigureValue } from '../values/figure-value.tsx'
 import { MissingValue, roundForCsv } from '../values/values.tsx'

@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/kafka/offsets'
 

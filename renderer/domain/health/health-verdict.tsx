@@ -1,5 +1,5 @@
 import { useContext } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { explainCaveats, listMessages } from '#contract/caveat'
 import {
   type ClusterFacts,

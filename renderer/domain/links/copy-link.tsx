@@ -1,6 +1,6 @@
 /** Copy link, for a tab or a record. It also works for a tab that is not in front, so it reads the state of the page. */
 import { useCallback, useEffect } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { MAX_LINK_CHARACTERS } from '#logic/app-links'

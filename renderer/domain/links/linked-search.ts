@@ -1,7 +1,6 @@
 /** What a link says about the Messages tab. It has no place for JavaScript, a decoder, or a search without a limit. */
 
-import { parseDurationValue } from '#broker/data/time/parse-duration'
-import { parseEpoch, parseRecordTime } from '#broker/data/time/record-time'
+import { parseDurationValue, parseEpoch, parseRecordTime } from '#broker/data'
 import { DEFAULT_VIEW, MessagesView } from '#contract/app/views'
 import type { RecordPreview } from '#contract/kafka/messages'
 import { type Comparison, WHOLE_LOG } from '#contract/types/condition'

@@ -4,9 +4,7 @@
  * keywords, and operators such as `size:>10MB`.
  */
 
-import { formatNames } from '#broker/data/text/format-names'
-import { matchesFilter } from '#broker/data/text/list-filter'
-import { readNumber, readSize } from '#broker/data/text/read-amount'
+import { formatNames, matchesFilter, readNumber, readSize } from '#broker/data'
 
 /**
  * The result of parsing one filter token (a word, keyword or operator): a row predicate or an error message. An

@@ -1,4 +1,4 @@
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { groupByPrefix } from '../../lib/name-prefixes.ts'
 import type { TreeRow } from './name-tree.tsx'
 

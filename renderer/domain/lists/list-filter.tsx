@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { type ChangeEvent, type KeyboardEvent, useRef, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { Button } from '../../ui/button.tsx'
 import { type FilterPreset, tokenizeFilter } from './filter-text.ts'
 

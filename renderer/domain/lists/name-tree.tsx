@@ -1,7 +1,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
-import { formatCompact } from '#broker/data/text/format-number'
+import { formatCompact } from '#broker/data'
 import { cx } from '../../lib/cx.ts'
 import { Name } from '../../ui/name/name.tsx'
 import { useTopicStats } from '../topics/use-topic-stats.ts'

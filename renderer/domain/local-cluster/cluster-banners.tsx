@@ -3,8 +3,7 @@
  * partition. Also the notice that the machine is busy.
  */
 
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import type { BrokerRemoval, LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'

@@ -1,8 +1,7 @@
 /** Actions for a node of the local cluster. A dialog explains the consequences of each action. */
 
 import { type ReactNode, useState } from 'react'
-import { formatNames } from '#broker/data/text/format-names'
-import { plural } from '#broker/data/text/format-number'
+import { formatNames, plural } from '#broker/data'
 import { type LocalNode, MAX_FREEZE_SECONDS } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'

@@ -2,8 +2,7 @@
 
 import { type ReactNode } from 'react'
 import { z } from 'zod'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import type { LocalClusterStatus, RollingRestart } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { nowMs } from '../../lib/now.ts'

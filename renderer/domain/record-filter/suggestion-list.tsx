@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { formatPercent } from '#broker/data/text/format-number'
+import { formatPercent } from '#broker/data'
 import { comparisonText, targetText } from '#logic/filter/condition'
 import { cx } from '../../lib/cx.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'

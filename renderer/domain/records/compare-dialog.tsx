@@ -1,5 +1,5 @@
 import { Fragment, useMemo } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { RecordDetail } from '#contract/kafka/messages'
 import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'

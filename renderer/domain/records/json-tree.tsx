@@ -3,12 +3,12 @@ import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
 import {
   findJsonRoot,
+  formatInteger,
   type JsonSpan,
+  listChildren,
   listJsonChildren,
   readJsonScalar,
-} from '#broker/data/paths/json-outline'
-import { listChildren } from '#broker/data/paths/wrappers'
-import { formatInteger } from '#broker/data/text/format-number'
+} from '#broker/data'
 import { formatAsHex } from '#logic/records/hex-text'
 import type { Match } from '#logic/records/text-matches'
 import { CopyButton } from '../../ui/copy-button.tsx'

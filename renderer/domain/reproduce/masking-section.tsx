@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { ExactCopyPlan, MaskingPreview } from '#contract/kafka/exact-copy'
 import { describeUndecodable, formatPlace, NEVER_MASKED } from '#logic/copies/describe-copy'
 import { StateDot } from '../../ui/badge.tsx'

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatBytes, formatInteger, plural } from '#broker/data'
 import { type ExactCopyPlan, MAX_RANGE_COUNT } from '#contract/kafka/exact-copy'
 import { parseEndTime, parsePastTime } from '#logic/filter/parse-time'
 import { useClient } from '../../bridge/client-context.tsx'

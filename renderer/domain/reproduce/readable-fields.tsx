@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { type MaskingPreview, NO_FIELD_LABELS } from '#contract/kafka/exact-copy'
 import { arrangeFields, splitField } from '#logic/copies/describe-copy'
 import { useAction } from '../../bridge/actions/use-action.ts'

@@ -1,6 +1,5 @@
 import { skipToken, useQuery } from '@tanstack/react-query'
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { plural } from '#broker/data/text/format-number'
+import { formatBytes, plural } from '#broker/data'
 import { numberOf } from '#contract/figure'
 import type { ExactCopyPlan } from '#contract/kafka/exact-copy'
 import type { TopicStats } from '#contract/kafka/topics'

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { toStagedChange } from '#logic/changes/change-batches'
 import { useClient } from '../../bridge/client-context.tsx'

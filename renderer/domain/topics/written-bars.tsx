@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { type Figure } from '#contract/figure'
 import { formatDateTime, type TimeZone } from '../../lib/format-time.ts'
 import { BAR_PITCH, BASELINE_Y, recordBarsPath } from '../../ui/charts/bars-path.ts'

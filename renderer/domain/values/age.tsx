@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { formatAgo } from '#broker/data/text/format-duration'
+import { formatAgo } from '#broker/data'
 import { nowMs } from '../../lib/now.ts'
 
 const UPDATE_INTERVAL_MS = 1_000

@@ -1,6 +1,6 @@
 /** Shows a `Figure` of the contract. A number that is not exact has a mark, whose tooltip gives the reason. */
 import type { ReactNode } from 'react'
-import { formatCompact, plural } from '#broker/data/text/format-number'
+import { formatCompact, plural } from '#broker/data'
 import { ACCURACY_MARKS, type Figure, isZero, numberOf } from '#contract/figure'
 import { HIGH_LAG_RECORDS } from '#logic/health/group-rows'
 import { Tooltip } from '../../ui/tooltip.tsx'

@@ -1,8 +1,6 @@
 /** Components for formatted values. Each shows a short text, with the exact value in a tooltip. */
 
-import { formatBytes, formatRate } from '#broker/data/text/format-bytes'
-import { formatAgo, formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatAgo, formatBytes, formatDuration, formatInteger, formatRate } from '#broker/data'
 import { formatDate, formatDateTime, formatIso, formatTimeOfDay } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { guessTimeUnit, type ProbableTime, type RecordTime } from '../../lib/record-time.ts'

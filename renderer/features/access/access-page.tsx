@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { z } from 'zod'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { explainCaveats } from '#contract/caveat'
 import { countOfList } from '#contract/figure'
 import type { AccessLimit, AccessReport } from '#contract/kafka/access'

@@ -1,6 +1,6 @@
 import { Rows3, Server, Users } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { AccessReport, AccessRow, Right } from '#contract/kafka/access'
 import { describeAbilities, formatPattern } from '#logic/access/access-text'
 import { useConnection } from '../../domain/connection/connection-context.tsx'

@@ -1,7 +1,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useRef, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { Acl, ListedAcls } from '#contract/kafka/acls'
 import type { Role } from '#contract/kafka/roles'
 import { useClient } from '../../bridge/client-context.tsx'

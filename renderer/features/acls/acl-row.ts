@@ -1,6 +1,6 @@
 /** The rows of the ACL list. ACLs that differ only in their operation share a row, if they came from the same roles. */
 
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter } from '#broker/data'
 import { type Acl, aclKey, resourceText, toKafkaCliName } from '#contract/kafka/acls'
 import type { Role } from '#contract/kafka/roles'
 

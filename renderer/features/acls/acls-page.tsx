@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { z } from 'zod'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { type ListedAcls, listPrincipals } from '#contract/kafka/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acls/acl-queries.ts'

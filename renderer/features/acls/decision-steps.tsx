@@ -1,4 +1,4 @@
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import { getClientConfigFolder } from '#contract/app/connections'
 import { type AccessCheckRequest, type AccessCheckResult, type Acl, aclCommand } from '#contract/kafka/acls'
 import { commandConfigArgs, formatShellCommand } from '#logic/shell/shell-command'

@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Acl } from '#contract/kafka/acls'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { AclPreview } from './acl-preview.tsx'

@@ -1,5 +1,5 @@
 /** Parses the form that checks whether a principal has a permission, and explains the result of the check. */
-import { coversHost } from '#broker/model/host-ranges'
+import { coversHost } from '#broker/model'
 import {
   ACL_WILDCARD,
   AccessCheckRequest,

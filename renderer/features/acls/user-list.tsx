@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import type { Acl } from '#contract/kafka/acls'
 import type { ScramUser } from '#contract/kafka/users'
 import { useClient } from '../../bridge/client-context.tsx'

@@ -1,6 +1,4 @@
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger, formatPercent } from '#broker/data/text/format-number'
+import { formatBytes, formatDuration, formatInteger, formatPercent } from '#broker/data'
 import type { Job } from '#contract/app/jobs'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'

@@ -1,5 +1,5 @@
 import { History } from 'lucide-react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Job } from '#contract/app/jobs'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'

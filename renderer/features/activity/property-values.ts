@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { ActivityEntry } from '#contract/app/activity'
 
 /** The name of a config, or an ACL such as `Read on topic orders`. */

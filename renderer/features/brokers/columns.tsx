@@ -1,4 +1,4 @@
-import { formatPercent } from '#broker/data/text/format-number'
+import { formatPercent } from '#broker/data'
 import type { Broker } from '#contract/kafka/brokers'
 import type { LocalNode } from '#contract/kafka/local-cluster'
 import { formatBrokerAddress } from '../../domain/cluster/broker-address.ts'

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { countOfList } from '#contract/figure'
 import type { ClusterMap, MapBroker } from '#contract/types/cluster-map'
 import { useHiddenReason } from '../../domain/access/use-hidden.ts'

@@ -2,7 +2,7 @@
  * Computes the rows of the replica map. Each row is one partition, and shows the state of its replica on each broker.
  */
 
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter } from '#broker/data'
 import type { ClusterMap, MapPartition } from '#contract/types/cluster-map'
 
 export type ReplicaRole = 'leader' | 'inSync' | 'outOfSync' | 'offline' | 'none'

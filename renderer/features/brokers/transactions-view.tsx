@@ -1,7 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { formatInteger, matchesFilter, plural } from '#broker/data'
 import type { AppReader } from '#contract'
 import { selectCaveats } from '#contract/caveat'
 import type { Producer, Transaction, TransactionOverview } from '#contract/kafka/transactions'

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { ElectionResult } from '#contract/types/cluster-map'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../bridge/contract-requests.ts'

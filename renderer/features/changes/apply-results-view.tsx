@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { useUndo } from '../../domain/changes/use-undo.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'

@@ -1,5 +1,5 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { ChangePreview, ChangeResult, ClusterChange } from '#contract/kafka/changes'
 import type { ConnectionId } from '#contract/values'
 import { toReviewedChange } from '#logic/changes/change-batches'

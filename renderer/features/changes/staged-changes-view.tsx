@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { type KeyboardEvent, useRef, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { getConfirmationText, isPermanentDeletion } from '#contract/kafka/changes'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { z } from 'zod'
-import type { Finding } from '#broker/model/applications/application'
+import type { Finding } from '#broker/model'
 import { formatAcceptedFindings } from '#logic/health/accepted-findings'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { ApplicationDetail, Assignment } from '#broker/model/applications/application'
+import type { ApplicationDetail, Assignment } from '#broker/model'
 import { type Observed } from '#contract/kafka/clients'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { toVisibleText, useObservedClients } from '../../domain/clients/client-links.tsx'

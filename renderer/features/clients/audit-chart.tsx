@@ -1,6 +1,5 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
-import { type AuditReport, INPUT_OUTCOMES, type InputOutcome } from '#broker/model/applications/audit'
-import { OUTCOME_LABELS } from '#broker/model/applications/describe-audit'
+import { formatInteger, plural } from '#broker/data'
+import { type AuditReport, INPUT_OUTCOMES, type InputOutcome, OUTCOME_LABELS } from '#broker/model'
 import { Timestamp } from '../../domain/values/values.tsx'
 
 const WIDTH = 1_200

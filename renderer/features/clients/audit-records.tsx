@@ -1,6 +1,5 @@
-import { formatInteger } from '#broker/data/text/format-number'
-import type { AuditRecord } from '#broker/model/applications/audit'
-import { OUTCOME_LABELS } from '#broker/model/applications/describe-audit'
+import { formatInteger } from '#broker/data'
+import { type AuditRecord, OUTCOME_LABELS } from '#broker/model'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { MissingValue, Timestamp } from '../../domain/values/values.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'

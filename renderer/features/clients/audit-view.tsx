@@ -1,7 +1,6 @@
 import { Play } from 'lucide-react'
 import { useState } from 'react'
-import type { AuditOptions, AuditReport } from '#broker/model/applications/audit'
-import { describeAuditRule, describeOffsets } from '#broker/model/applications/describe-audit'
+import { type AuditOptions, type AuditReport, describeAuditRule, describeOffsets } from '#broker/model'
 import type { SqlProgress } from '#contract/kafka/sql'
 import { parsePastTime } from '#logic/filter/parse-time'
 import { useAction } from '../../bridge/actions/use-action.ts'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
-import type { ApplicationDetail, TopicUse } from '#broker/model/applications/application'
+import { formatInteger } from '#broker/data'
+import type { ApplicationDetail, TopicUse } from '#broker/model'
 import { type Observed } from '#contract/kafka/clients'
 import { FaultText } from '../../domain/clients/active-faults.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'

@@ -1,7 +1,5 @@
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
-import type { ApplicationDetail } from '#broker/model/applications/application'
+import { formatBytes, formatDuration, plural } from '#broker/data'
+import type { ApplicationDetail } from '#broker/model'
 import { type Observed } from '#contract/kafka/clients'
 
 const ACKS_MEANINGS: Readonly<Record<string, string>> = {

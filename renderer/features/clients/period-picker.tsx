@@ -1,4 +1,4 @@
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import { Segmented } from '../../ui/fields/segmented.tsx'
 
 interface PeriodPickerProps {

@@ -1,16 +1,9 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Play, Zap } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { SECOND_MS } from '#broker/base/units'
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatInteger, plural } from '#broker/data/text/format-number'
-import { matchesFilter } from '#broker/data/text/list-filter'
-import {
-  type KeptRequest,
-  MAX_LISTED_REQUESTS,
-  type MessageContent,
-} from '#broker/model/applications/application'
-import { FAULT_APIS } from '#broker/model/applications/fault-apis'
+import { SECOND_MS } from '#broker/base'
+import { formatBytes, formatInteger, matchesFilter, plural } from '#broker/data'
+import { FAULT_APIS, type KeptRequest, MAX_LISTED_REQUESTS, type MessageContent } from '#broker/model'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { FaultText } from '../../domain/clients/active-faults.tsx'

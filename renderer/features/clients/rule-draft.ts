@@ -1,7 +1,12 @@
-import { SECOND_MS } from '#broker/base/units'
-import type { FaultMatch, NewFaultRule } from '#broker/model/applications/fault'
-import { FAULT_APIS, REGISTRY_API, REGISTRY_STATUSES } from '#broker/model/applications/fault-apis'
-import { parseFaultRule } from '#broker/model/applications/parse-fault'
+import { SECOND_MS } from '#broker/base'
+import {
+  FAULT_APIS,
+  type FaultMatch,
+  type NewFaultRule,
+  parseFaultRule,
+  REGISTRY_API,
+  REGISTRY_STATUSES,
+} from '#broker/model'
 
 /** The fields of the form for a rule. */
 export interface RuleDraft {

@@ -1,16 +1,16 @@
 import { Trash2 } from 'lucide-react'
 import { useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
-import type { Application } from '#broker/model/applications/application'
-import type { AuditRule } from '#broker/model/applications/audit'
-import { describeRule } from '#broker/model/applications/describe-fault'
-import type {
-  FaultAction,
-  FaultMatch,
-  FaultRule,
-  NewFaultRule,
-  SurvivalRow,
-} from '#broker/model/applications/fault'
+import { formatInteger } from '#broker/data'
+import {
+  type Application,
+  type AuditRule,
+  describeRule,
+  type FaultAction,
+  type FaultMatch,
+  type FaultRule,
+  type NewFaultRule,
+  type SurvivalRow,
+} from '#broker/model'
 import { useFaultRules } from '../../domain/clients/active-faults.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'

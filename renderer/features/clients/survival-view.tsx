@@ -1,18 +1,18 @@
 import { useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
 import { useState } from 'react'
-import { SECOND_MS } from '#broker/base/units'
-import { plural } from '#broker/data/text/format-number'
-import type { Application } from '#broker/model/applications/application'
-import { describeAuditRule } from '#broker/model/applications/describe-audit'
+import { SECOND_MS } from '#broker/base'
+import { plural } from '#broker/data'
 import {
+  type Application,
   DEFAULT_SURVIVAL_FAULTS,
+  describeAuditRule,
   describeSurvivalEffects,
   type FaultMatch,
   type SurvivalFault,
   type SurvivalRow,
   type SurvivalRun,
-} from '#broker/model/applications/fault'
+} from '#broker/model'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'

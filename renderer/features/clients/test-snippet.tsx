@@ -1,6 +1,5 @@
 import { useState } from 'react'
-import type { AuditRule } from '#broker/model/applications/audit'
-import type { FaultAction, NewFaultRule } from '#broker/model/applications/fault'
+import type { AuditRule, FaultAction, NewFaultRule } from '#broker/model'
 import { TEST_SNIPPETS } from '#logic/shell/test-snippets'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Segmented } from '../../ui/fields/segmented.tsx'

@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Connector } from '#contract/kafka/connect'
 import { findConnectorProblem } from '#logic/health/workload-problems'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'

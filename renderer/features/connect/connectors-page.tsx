@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useRef, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter, plural } from '#broker/data'
 import { splitConnectUrls } from '#contract/app/connections'
 import { numberOf } from '#contract/figure'
 import { OWN_WORKER } from '#contract/kafka/connect'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { MAX_CHANGES } from '#contract/kafka/changes'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'

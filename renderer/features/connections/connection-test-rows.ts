@@ -1,6 +1,6 @@
 /** Builds the table rows and the summary that show the result of a connection test. */
 
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { ConnectionSecurity } from '#contract/app/connections'
 import type { TestStep } from '#contract/types/connection-checks'
 

@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback, useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import type { UnknownCertificate } from '#contract/types/certificates'
 import type { SuppliedSetting, TestStep } from '#contract/types/connection-checks'
 import type { ConnectionId } from '#contract/values'

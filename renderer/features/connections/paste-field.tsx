@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import { type PastedSettings, readSettings } from '#logic/client-config/read-settings'
 import { NOT_NEEDED_REASON } from '#logic/client-config/setting-readers'
 import { StateDot } from '../../ui/badge.tsx'

@@ -1,5 +1,5 @@
-import { plural } from '#broker/data/text/format-number'
-import { splitUrls } from '#broker/model/split-urls'
+import { plural } from '#broker/data'
+import { splitUrls } from '#broker/model'
 import type { PastedSettings } from '#logic/client-config/read-settings'
 
 /**

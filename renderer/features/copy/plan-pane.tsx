@@ -1,9 +1,7 @@
 /** The estimate and the preview of a copy that has not started. */
 
 import { Check } from 'lucide-react'
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatBytes, formatDuration, formatInteger, plural } from '#broker/data'
 import type { CopyPlan, CopySpec } from '#contract/kafka/copy'
 import { describeLayout } from '#logic/copies/file-layout'
 import { FigureValue, nounFor } from '../../domain/values/figure-value.tsx'

@@ -2,9 +2,7 @@
 
 import { Download } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import { formatCsvText } from '#broker/data/text/csv-text'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatCsvText, formatDuration, formatInteger } from '#broker/data'
 import { incomplete } from '#contract/caveat'
 import { type Choice, refusal } from '#contract/errors'
 import type { Copy, CopyProgress, CopySpec, SkippedRecord } from '#contract/kafka/copy'

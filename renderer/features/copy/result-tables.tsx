@@ -1,7 +1,7 @@
 /** The lists that both the preview and a started copy show. */
 
 import type { ReactNode } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { Caveat } from '#contract/caveat'
 import type { CopySource, SchemaMapping, SkippedRecord } from '#contract/kafka/copy'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'

@@ -2,7 +2,7 @@
 
 import { X } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { formatPercent, plural } from '#broker/data/text/format-number'
+import { formatPercent, plural } from '#broker/data'
 import { pathText } from '#logic/filter/condition'
 import { sampleFields } from '#logic/records/field-samples'
 import type { RuleDraft } from '../../domain/copy/copy-draft.ts'

@@ -1,7 +1,7 @@
 import { FileButton } from '@mantine/core'
 import { FolderOpen } from 'lucide-react'
 import { useRef } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { formatFigure } from '#contract/figure'
 import type { ColumnMapping, CopyPlan, ImportFormat } from '#contract/kafka/copy'
 import type { Range } from '#contract/types/condition'

@@ -1,6 +1,6 @@
 /** The controls that change how the rows and columns of a file are read. */
 import { useState } from 'react'
-import { ENCODING_LABELS, ENCODINGS } from '#broker/data/text/text-encoding'
+import { ENCODING_LABELS, ENCODINGS } from '#broker/data'
 import { ColumnType, type FileLayout, type FileSource } from '#contract/kafka/copy'
 import { Button } from '../../ui/button.tsx'
 import { SelectField } from '../../ui/fields/select-field.tsx'

@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { CopySpeed, TopicTarget } from '#contract/kafka/copy'
 import { MAX_SKIPPED_RECORDS } from '#contract/kafka/copy'
 import { ExportFields } from '../../domain/copy/export-fields.tsx'

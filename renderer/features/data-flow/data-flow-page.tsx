@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { isLocalId } from '#contract/values'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'

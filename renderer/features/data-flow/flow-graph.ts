@@ -1,6 +1,6 @@
 /** Selects the part of the flow that the page shows. Every walk visits a node once, so cycles are safe. */
 
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter } from '#broker/data'
 import { type Figure, numberOf, sumFigures } from '#contract/figure'
 import type { FlowEdge, FlowNode } from '#contract/kafka/flow'
 

@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { FlowNodeKind } from '#contract/kafka/flow'
 import { StateDot } from '../../ui/badge.tsx'
 import type { GraphNode } from './flow-graph.ts'

@@ -1,6 +1,6 @@
 /** Makes a large flow small enough to read: folds nodes by the start of their names, and leaves out what still does not fit. */
 
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { FlowEdge } from '#contract/kafka/flow'
 import { edgeKey, type FlowGraph, type GraphNode, keepNodes, sumEdgeLags, sumKnown } from './flow-graph.ts'
 import { NODE_KINDS } from './node-kinds.ts'

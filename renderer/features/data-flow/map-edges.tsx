@@ -1,6 +1,5 @@
 import { memo } from 'react'
-import { formatRateNumber } from '#broker/data/text/format-bytes'
-import { formatCompact } from '#broker/data/text/format-number'
+import { formatCompact, formatRateNumber } from '#broker/data'
 import { formatFigure, numberOf } from '#contract/figure'
 import { formatDelay } from '../../domain/groups/delay.tsx'
 import { GraphArrow } from '../../ui/graph.tsx'

@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useMemo } from 'react'
-import { formatRateNumber } from '#broker/data/text/format-bytes'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger, formatRateNumber } from '#broker/data'
 import { numberOf } from '#contract/figure'
 import { capitalize } from '#logic/health/forecast-text'
 import { useClient } from '../../bridge/client-context.tsx'

@@ -1,5 +1,4 @@
-import { formatCompact, plural } from '#broker/data/text/format-number'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { formatCompact, matchesFilter, plural } from '#broker/data'
 import { foldTree } from '../../domain/lists/fold-tree.ts'
 import { NameTree, type TreeRow } from '../../domain/lists/name-tree.tsx'
 import { usePageState } from '../../navigation/page-state.ts'

@@ -1,6 +1,5 @@
 import { useMemo } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatDuration, formatInteger, plural } from '#broker/data'
 import type { Caveat } from '#contract/caveat'
 import type { ConnectionId } from '#contract/values'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'

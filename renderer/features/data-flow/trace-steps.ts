@@ -1,6 +1,6 @@
 /** Turns the results of a trace into the rows of its table and the marks on the map. */
 
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { listMessages } from '#contract/caveat'
 import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/kafka/flow'
 import { shortenPath } from '../../domain/records/table/columns.tsx'

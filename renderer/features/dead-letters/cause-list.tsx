@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { Name } from '../../ui/name/name.tsx'
 import { type Cause, shortenCause } from './use-dead-letters.ts'
 

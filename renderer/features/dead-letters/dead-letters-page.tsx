@@ -1,6 +1,6 @@
 import { RefreshCw, Undo2 } from 'lucide-react'
 import { useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

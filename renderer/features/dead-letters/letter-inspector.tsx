@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { openEnvelope } from '#broker/data/paths/wrappers'
+import { openEnvelope } from '#broker/data'
 import type { Payload } from '#contract/kafka/messages'
 import type { DeadLetter } from '#contract/kafka/recovery'
 import { chooseXmlFormat } from '#logic/records/xml-text'

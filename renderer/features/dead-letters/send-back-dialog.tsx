@@ -1,7 +1,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { AppClient } from '#contract'
 import { type Caveat, mergeCaveats } from '#contract/caveat'
 import { AppError, type Choice, listChoices } from '#contract/errors'

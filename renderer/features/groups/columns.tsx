@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatRate } from '#broker/data/text/format-bytes'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger, formatRate } from '#broker/data'
 import { explainCaveats } from '#contract/caveat'
 import { ACCURACY_MARKS, numberOf } from '#contract/figure'
 import type { GroupStats } from '#contract/kafka/history'

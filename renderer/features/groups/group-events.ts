@@ -3,8 +3,7 @@
  * Loupe.
  */
 
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import type { ActivityEntry } from '#contract/app/activity'
 import type { MemberSpan } from '#contract/kafka/history'
 import { clientsText } from '../../domain/groups/member-segments.ts'

@@ -1,7 +1,7 @@
 /** UI text for consumer groups and share groups. */
 
-import { comparePrimitives } from '#broker/base/compare'
-import { plural } from '#broker/data/text/format-number'
+import { comparePrimitives } from '#broker/base'
+import { plural } from '#broker/data'
 import type { GroupDetail, GroupListing, GroupMember } from '#contract/kafka/groups'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 

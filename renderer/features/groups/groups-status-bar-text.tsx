@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { Figure } from '#contract/figure'
 import type { GroupListing } from '#contract/kafka/groups'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

@@ -1,5 +1,4 @@
-import { formatRate } from '#broker/data/text/format-bytes'
-import { plural } from '#broker/data/text/format-number'
+import { formatRate, plural } from '#broker/data'
 import { explainCaveats } from '#contract/caveat'
 import { type Figure as FigureData, numberOf } from '#contract/figure'
 import type { GroupDetail } from '#contract/kafka/groups'

@@ -1,5 +1,5 @@
 /** Describes how the lag of a group changes. */
-import { partitionKey } from '#broker/base/partition-key'
+import { partitionKey } from '#broker/base'
 import { exactFigure, type Figure, isZero, numberOf, unknownFigure } from '#contract/figure'
 import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
 import type { GroupStats } from '#contract/kafka/history'

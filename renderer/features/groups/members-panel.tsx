@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type MouseEvent, useMemo, useRef, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { GroupDetail, GroupMember } from '#contract/kafka/groups'
 import { sumPartitionLags } from '#logic/health/lag'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'

@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { exactFigure, withDoubt } from '#contract/figure'
 import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
 import { capitalize } from '#logic/health/forecast-text'

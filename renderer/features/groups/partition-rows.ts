@@ -3,8 +3,7 @@
  * partitions.
  */
 
-import { isObject } from '#broker/base/objects'
-import { partitionKey } from '#broker/base/partition-key'
+import { isObject, partitionKey } from '#broker/base'
 import type { Figure } from '#contract/figure'
 import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
 import { sumPartitionLags } from '#logic/health/lag'

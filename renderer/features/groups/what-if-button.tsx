@@ -1,6 +1,5 @@
 import { useState } from 'react'
-import { formatRate } from '#broker/data/text/format-bytes'
-import { plural } from '#broker/data/text/format-number'
+import { formatRate, plural } from '#broker/data'
 import type { GroupDetail } from '#contract/kafka/groups'
 import type { GroupHistoryPoint, GroupStats } from '#contract/kafka/history'
 import { formatRoundedSeconds } from '../../domain/groups/delay.tsx'

@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { ClusterMap } from '#contract/types/cluster-map'
 import type { StateTone } from '../../ui/badge.tsx'
 import { findDownBrokerIds } from './failures/failure.ts'

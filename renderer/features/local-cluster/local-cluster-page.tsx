@@ -1,7 +1,6 @@
 import { Code, Ellipsis, Play } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { formatBytes, formatRate } from '#broker/data/text/format-bytes'
-import { plural } from '#broker/data/text/format-number'
+import { formatBytes, formatRate, plural } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { type LocalClusterStatus, MAX_LOCAL_BROKERS } from '#contract/kafka/local-cluster'
 import type { ClusterEvent } from '#contract/types/cluster-map'

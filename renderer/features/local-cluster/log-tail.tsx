@@ -1,6 +1,5 @@
 import { useMemo, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { formatInteger, matchesFilter } from '#broker/data'
 import type { LocalNode, LogLine } from '#contract/kafka/local-cluster'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'

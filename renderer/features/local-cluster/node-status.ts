@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { LocalClusterStatus, LocalNode, NodeState } from '#contract/kafka/local-cluster'
 import { downControllersIfQuorumLost } from '#logic/health/down-nodes'
 import { isServing, nodeName, nodesByRole } from '../../domain/local-cluster/node-name.ts'

@@ -1,7 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger, formatPercent } from '#broker/data/text/format-number'
+import { formatDuration, formatInteger, formatPercent } from '#broker/data'
 import type { LocalNode, NodeAction } from '#contract/kafka/local-cluster'
 import { NodeChip } from '../../domain/local-cluster/node-chip.tsx'
 import { nodeName } from '../../domain/local-cluster/node-name.ts'

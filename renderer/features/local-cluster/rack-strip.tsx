@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { type ClusterSnapshot, MAX_LOCAL_NAME_CHARACTERS } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'

@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { Traffic } from '#contract/kafka/local-cluster'
 
 /** Describes the demo records that had to wait for a partition leader during a failure. Returns null if none waited. */

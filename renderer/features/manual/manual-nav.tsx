@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useDeferredValue, useMemo, useRef } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { linkToGuide } from '../../navigation/guide-link.ts'
 import { PageLink } from '../../navigation/navigation.tsx'

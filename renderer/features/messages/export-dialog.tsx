@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import type { Choice } from '#contract/errors'
 import { type Copy, CopySpec, type CopySpecInput, MAX_SKIPPED_RECORDS } from '#contract/kafka/copy'
 import type { ScanInput } from '#contract/kafka/messages'

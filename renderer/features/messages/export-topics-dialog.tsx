@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Choice } from '#contract/errors'
 import type { TopicsScan } from '#contract/kafka/messages'
 import { withAllowance } from '#contract/types/write-plan'

@@ -5,7 +5,7 @@
 
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
 import { fieldColumnId } from '#logic/records/cells'
 import { namesTopics } from '#logic/records/scan-topics'

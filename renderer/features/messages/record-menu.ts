@@ -3,8 +3,7 @@
  * copy the record.
  */
 
-import { findJsonPathAtPosition, readJsonScalar } from '#broker/data/paths/json-outline'
-import { openEnvelope } from '#broker/data/paths/wrappers'
+import { findJsonPathAtPosition, openEnvelope, readJsonScalar } from '#broker/data'
 import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'
 import { conditionText, fieldCondition, pathText } from '#logic/filter/condition'

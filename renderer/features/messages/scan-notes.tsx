@@ -4,7 +4,7 @@
  */
 
 import { useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { describeUnreadableTime } from '#logic/filter/time-value'
 import { DEAD_LETTER_TOPIC_PATTERN } from '#logic/health/workload-problems'
 import { formatPartitions } from '#logic/records/partition-text'

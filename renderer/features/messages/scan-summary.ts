@@ -1,6 +1,5 @@
 /** Creates the text of the status bar: the order, the partitions and the options of the scan. */
-import { formatBytes, formatRate } from '#broker/data/text/format-bytes'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatBytes, formatInteger, formatRate } from '#broker/data'
 import type { ScanSnapshot } from './scan/scan-session.ts'
 
 /** For example: `Newest first, all 6 partitions, committed records only · 350 MiB read at 612,000 rec/s`. */

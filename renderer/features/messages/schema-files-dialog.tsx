@@ -1,6 +1,6 @@
 import { Upload, X } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import type { AppReader } from '#contract'
 import { AppError } from '#contract/errors'
 import type { AvroSchema } from '#contract/types/avro-schema'

@@ -1,8 +1,6 @@
 /** Labels for the two search options: up to the budget, or the whole range with its estimated cost. */
 
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatBytes, formatDuration, plural } from '#broker/data'
 import { SEARCH_BUDGET } from '#contract/types/search-plan'
 import type { SearchTexts } from '../../domain/record-filter/suggestion-list.tsx'
 

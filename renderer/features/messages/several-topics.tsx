@@ -1,6 +1,6 @@
 /** What the Messages tab does differently if it lists the records of several topics. */
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { RecordDetail } from '#contract/kafka/messages'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useTabFormats } from '../../domain/records/tab-formats.ts'

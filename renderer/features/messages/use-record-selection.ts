@@ -1,6 +1,6 @@
 /** The records that the user has selected to copy. The table shows its check boxes only while there are some. */
 import { useCallback, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import { recordRowKey } from '../../domain/records/table/columns.tsx'

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { type RefObject, useState } from 'react'
-import { CsvForm } from '#broker/data/text/csv-text'
+import { CsvForm } from '#broker/data'
 import { AppError } from '#contract/errors'
 import type { AlertRule } from '#contract/kafka/metrics'
 import { formatValue } from '#logic/health/metric-value'

@@ -1,5 +1,5 @@
 import { type CSSProperties, useRef, useSyncExternalStore } from 'react'
-import { matchesPattern } from '#broker/data/text/list-filter'
+import { matchesPattern } from '#broker/data'
 import { isLocalId } from '#contract/values'
 import { formatValue, formatValueParts } from '#logic/health/metric-value'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

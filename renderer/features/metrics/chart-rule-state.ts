@@ -1,5 +1,5 @@
 /** Decides the dot beside the current value of a chart. */
-import { matchesPattern } from '#broker/data/text/list-filter'
+import { matchesPattern } from '#broker/data'
 import type { AlertListing } from '#contract/kafka/metrics'
 import type { Chart } from './dashboards.ts'
 

@@ -1,6 +1,6 @@
 /** Exports charts as CSV and as Grafana dashboards. */
 
-import { type CsvForm, formatCsvText } from '#broker/data/text/csv-text'
+import { type CsvForm, formatCsvText } from '#broker/data'
 import type { AppReader } from '#contract'
 import type { MetricUnit } from '#contract/types/metric-catalog'
 import type { TimeSeries } from '../../ui/charts/time-series.ts'

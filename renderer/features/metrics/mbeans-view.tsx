@@ -1,6 +1,6 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { z } from 'zod'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { getAttributeMetricId } from '#contract/types/metric-catalog'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { usePageState } from '../../navigation/page-state.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { z } from 'zod'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { type AlertRule, countFiringAlerts } from '#contract/kafka/metrics'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useAlerts } from '../../domain/health/use-cluster-health.ts'

@@ -1,5 +1,5 @@
 import { ChevronDown, Ellipsis, Pause, Play, X } from 'lucide-react'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import { isLocalId } from '#contract/values'
 import { saveFile } from '../../lib/save-file.ts'
 import { Button, IconButton } from '../../ui/button.tsx'

@@ -1,12 +1,12 @@
 import { useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
 import {
+  formatDuration,
   formatTypedNumber,
   type Reading,
   readNumber,
   readSize,
   readWholeNumber,
-} from '#broker/data/text/read-amount'
+} from '#broker/data'
 import { type AlertRule, METRICS_INTERVAL_MS } from '#contract/kafka/metrics'
 import { METRICS, type MetricDefinition, resolveMetricDefinition } from '#contract/types/metric-catalog'
 import { formatExactValue, formatValue } from '#logic/health/metric-value'

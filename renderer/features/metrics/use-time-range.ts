@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import { z } from 'zod'
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '#broker/base/units'
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#broker/base'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'

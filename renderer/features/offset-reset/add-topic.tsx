@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { PartitionId } from '#broker/base/partition-key'
+import type { PartitionId } from '#broker/base'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'

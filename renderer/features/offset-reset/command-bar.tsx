@@ -1,5 +1,5 @@
 import { Download } from 'lucide-react'
-import { formatCsvText } from '#broker/data/text/csv-text'
+import { formatCsvText } from '#broker/data'
 import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { saveFile } from '../../lib/save-file.ts'
 import { IconButton } from '../../ui/button.tsx'

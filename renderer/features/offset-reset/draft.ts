@@ -1,9 +1,7 @@
 /** The settings that the user has entered for an offset reset (the draft). They are saved in the tab's state. */
 import { z } from 'zod'
-import type { PartitionId } from '#broker/base/partition-key'
-import { HOUR_MS, SECOND_MS } from '#broker/base/units'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger } from '#broker/data/text/format-number'
+import { HOUR_MS, type PartitionId, SECOND_MS } from '#broker/base'
+import { formatDuration, formatInteger } from '#broker/data'
 import { PartitionOffset, type ResetStrategy } from '#contract/kafka/offsets'
 import { Condition } from '#contract/types/condition'
 import { PartitionIndex } from '#contract/values'

@@ -1,6 +1,6 @@
 import { TriangleAlert, Users } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Caveat } from '#contract/caveat'
 import { isLocalId } from '#contract/values'
 import { isDemoClient } from '#logic/demo-shop'

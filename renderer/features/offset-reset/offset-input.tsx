@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { useBlockActions } from '../../ui/fields/field-problems.ts'
 import { readNumberEntry } from '../../ui/fields/number-field.tsx'
 import { useEntry } from '../../ui/fields/use-entry.ts'

@@ -1,5 +1,4 @@
-import { formatNames } from '#broker/data/text/format-names'
-import { plural } from '#broker/data/text/format-number'
+import { formatNames, plural } from '#broker/data'
 import type { OffsetsResult } from '#contract/kafka/offsets'
 import { partitionKey } from './draft.ts'
 

@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import { type Figure as FigureData, numberOf } from '#contract/figure'
 import { FigureValue, nounFor } from '../../domain/values/figure-value.tsx'
 import { cx } from '../../lib/cx.ts'

@@ -1,8 +1,7 @@
 /** Builds the sentences that describe a planned offset reset. */
 
-import type { PartitionId } from '#broker/base/partition-key'
-import { formatNames } from '#broker/data/text/format-names'
-import { plural } from '#broker/data/text/format-number'
+import type { PartitionId } from '#broker/base'
+import { formatNames, plural } from '#broker/data'
 import type { PlannedOffset } from '#contract/kafka/offsets'
 import { warnOfRepartitions } from '#logic/changes/repartition-warning'
 import { partitionKey } from './draft.ts'

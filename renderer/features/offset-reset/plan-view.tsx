@@ -6,7 +6,7 @@
 import { useMediaQuery } from '@mantine/hooks'
 import { useMemo } from 'react'
 import { z } from 'zod'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { listMessages, selectCaveats } from '#contract/caveat'
 import { listResetPermissions } from '#contract/kafka/access'
 import type { PlannedOffset } from '#contract/kafka/offsets'

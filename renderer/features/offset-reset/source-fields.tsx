@@ -3,7 +3,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { FolderOpen, Save } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { parseOffsetsFile } from '#logic/changes/offsets-file'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'

@@ -1,7 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { readDuration } from '#broker/data/text/read-amount'
+import { formatDuration, readDuration } from '#broker/data'
 import { parsePastTime } from '#logic/filter/parse-time'
 import { formatPinnedTime, unpinTime } from '#logic/filter/pinned-time'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

@@ -1,7 +1,7 @@
 /** Loads the records at and around the new offsets of a planned reset. */
 
 import { keepPreviousData, type QueryClient, useQuery } from '@tanstack/react-query'
-import type { PartitionId } from '#broker/base/partition-key'
+import type { PartitionId } from '#broker/base'
 import type { AppReader } from '#contract'
 import type { RecordPreview, ScanInput } from '#contract/kafka/messages'
 import { MAX_FIRST_RECORDS } from '#contract/kafka/offsets'

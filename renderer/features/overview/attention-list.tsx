@@ -1,4 +1,4 @@
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import type { AttentionItem } from '#contract/kafka/health'
 import type { GroupStats } from '#contract/kafka/history'
 import type { LagHistory } from '#logic/health/attention'

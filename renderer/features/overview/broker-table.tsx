@@ -1,5 +1,4 @@
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatPercent } from '#broker/data/text/format-number'
+import { formatBytes, formatPercent } from '#broker/data'
 import type { Broker } from '#contract/kafka/brokers'
 import { formatBrokerAddress } from '../../domain/cluster/broker-address.ts'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'

@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { formatFigure, isZero } from '#contract/figure'
 import type { GroupStats } from '#contract/kafka/history'
 import { absenceReason } from '#logic/health/attention'

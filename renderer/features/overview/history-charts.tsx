@@ -1,6 +1,5 @@
 import { type CSSProperties, type ReactNode, useMemo, useState } from 'react'
-import { formatRate } from '#broker/data/text/format-bytes'
-import { plural } from '#broker/data/text/format-number'
+import { formatRate, plural } from '#broker/data'
 import { type Caveat } from '#contract/caveat'
 import { exactFigure } from '#contract/figure'
 import type { TopicStats } from '#contract/kafka/topics'

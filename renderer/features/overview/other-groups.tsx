@@ -1,5 +1,5 @@
 import { useContext } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { type Caveat, explainCaveats } from '#contract/caveat'
 import { formatFigure, isZero, maxFigures, numberOf, withDoubt } from '#contract/figure'
 import type { GroupListing } from '#contract/kafka/groups'

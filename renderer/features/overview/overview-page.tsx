@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useContext, useMemo, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { explainCaveats } from '#contract/caveat'
 import type { ClusterSummary } from '#contract/kafka/brokers'
 import { type ClusterMap, MAX_RETAINED_EVENTS } from '#contract/types/cluster-map'

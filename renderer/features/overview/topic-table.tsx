@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { numberOf } from '#contract/figure'
 import type { TopicStats, TopicSummary } from '#contract/kafka/topics'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -2,7 +2,7 @@
 
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { HOUR_MS } from '#broker/base/units'
+import { HOUR_MS } from '#broker/base'
 import type { AppReader } from '#contract'
 import { type GroupStats, MAX_HISTORY_TOPICS } from '#contract/kafka/history'
 import { type ConnectionId, isLocalId } from '#contract/values'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { SubjectDetails } from '#contract/kafka/schemas'
 import { SubjectLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { MissingValue } from '../../domain/values/values.tsx'

@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { formatNames } from '#broker/data/text/format-names'
-import { plural } from '#broker/data/text/format-number'
+import { formatNames, plural } from '#broker/data'
 import type { SubjectDetails } from '#contract/kafka/schemas'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'

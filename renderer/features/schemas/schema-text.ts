@@ -1,6 +1,6 @@
 /** Labels for schema types, compatibility levels and field changes. */
 
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { CompatibilityLevel, FieldChange, SchemaType } from '#contract/kafka/schemas'
 
 export const TYPE_LABELS: Readonly<Record<SchemaType, string>> = {

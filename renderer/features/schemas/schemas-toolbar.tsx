@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { type CompatibilityLevel, SchemaType } from '#contract/kafka/schemas'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { copyText } from '../../lib/clipboard.ts'

@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 
 /** Shows the subject's name if there is only one subject. Otherwise shows the number of subjects. */
 export function SubjectNames({ subjects }: { readonly subjects: readonly string[] }) {

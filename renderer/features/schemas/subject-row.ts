@@ -1,4 +1,4 @@
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter } from '#broker/data'
 import type { SchemaType, SubjectDetails, SubjectSummary } from '#contract/kafka/schemas'
 
 /** A row of the subject list. `summary` and `details` are undefined until they have loaded. */

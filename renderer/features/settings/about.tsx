@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

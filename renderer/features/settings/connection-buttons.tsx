@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { ConnectionProfile } from '#contract/app/connections'
 import { makeUniqueName } from '#logic/connections/unique-name'
 import { useAction } from '../../bridge/actions/use-action.ts'

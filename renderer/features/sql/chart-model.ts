@@ -3,8 +3,8 @@
  * less precise than the result grid.
  */
 
-import { DAY_MS, MINUTE_MS } from '#broker/base/units'
-import { parseIsoTimeMs } from '#broker/data/time/record-time'
+import { DAY_MS, MINUTE_MS } from '#broker/base'
+import { parseIsoTimeMs } from '#broker/data'
 import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
 import { classifySqlType } from '#logic/sql/sql-text'
 

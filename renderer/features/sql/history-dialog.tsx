@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Pin } from 'lucide-react'
 import { useState } from 'react'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter } from '#broker/data'
 import type { SqlRun } from '#contract/kafka/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { type Choice, listChoices } from '#contract/errors'
 import type { SqlProduceOptions, SqlProducePlan } from '#contract/kafka/sql'
 import { isPlumbing } from '#contract/kafka/topics'

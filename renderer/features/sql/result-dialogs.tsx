@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { SqlExportFormat } from '#contract/kafka/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

@@ -1,8 +1,6 @@
 /** Builds the text of the scan banner, which shows how much data a SQL statement will read. */
 
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatBytes, formatDuration, formatInteger, plural } from '#broker/data'
 import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/kafka/sql'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 

@@ -1,5 +1,5 @@
 import { useQueries, useQuery } from '@tanstack/react-query'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter } from '#broker/data'
 import type { SqlColumn } from '#contract/kafka/sql'
 import { isPlumbing } from '#contract/kafka/topics'
 import { quoteStringLiteral } from '#logic/sql/sql-text'

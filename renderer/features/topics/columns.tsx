@@ -1,5 +1,4 @@
-import { formatRateNumber } from '#broker/data/text/format-bytes'
-import { plural } from '#broker/data/text/format-number'
+import { formatRateNumber, plural } from '#broker/data'
 import { numberOf } from '#contract/figure'
 import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { FigureValue, LagBadge, RecordCount } from '../../domain/values/figure-value.tsx'

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { explainCaveats } from '#contract/caveat'
 import { countOfList, numberOf } from '#contract/figure'
 import type { TopicConsumer } from '#contract/kafka/topics'

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import type { PartitionDetail } from '#contract/kafka/topics'
 import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'

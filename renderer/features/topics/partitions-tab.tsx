@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import { z } from 'zod'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { PartitionDetail, TopicDetail } from '#contract/kafka/topics'
 import { findRecordDeletionProblem } from '#logic/changes/record-deletion'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'

@@ -1,4 +1,4 @@
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { Count } from '../../domain/values/values.tsx'
 import { Badge } from '../../ui/badge.tsx'

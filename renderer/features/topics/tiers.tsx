@@ -1,7 +1,7 @@
 /** The parts of the topic page that only a topic with tiered storage shows. */
 
 import { useQuery } from '@tanstack/react-query'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { sumKnown } from '#contract/figure'
 import type { PartitionDetail, TopicDetail } from '#contract/kafka/topics'
 import { useClient } from '../../bridge/client-context.tsx'

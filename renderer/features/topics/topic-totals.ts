@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { explainCaveats } from '#contract/caveat'
 import { type Figure, sumKnown, withDoubt } from '#contract/figure'
 import type { TopicDetail } from '#contract/kafka/topics'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { countOfList } from '#contract/figure'
 import type { TopicSummary } from '#contract/kafka/topics'
 import { useClient } from '../../bridge/client-context.tsx'

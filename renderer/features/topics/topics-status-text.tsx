@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
 import { StatusBarText } from '../../ui/layout/slots.tsx'

@@ -1,5 +1,5 @@
 import { Ellipsis, FolderTree } from 'lucide-react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { sumFigures } from '#contract/figure'
 import { MAX_CHANGES } from '#contract/kafka/changes'
 import { ListCount, ListFilter, QuickFilters } from '../../domain/lists/list-filter.tsx'

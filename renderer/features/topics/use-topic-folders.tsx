@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { useCallback, useMemo, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { asBoolean, asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { StateDot } from '../../ui/badge.tsx'

@@ -1,7 +1,7 @@
 import { useHotkeys } from '@mantine/hooks'
 import { ArrowRight } from 'lucide-react'
 import { type MouseEvent, useEffect, useState } from 'react'
-import { formatRate } from '#broker/data/text/format-bytes'
+import { formatRate } from '#broker/data'
 import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { DEMO_GROUPS, DEMO_RETENTION_MINUTES } from '#logic/demo-shop'
 import { useAction } from '../../bridge/actions/use-action.ts'

@@ -3,7 +3,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Filter, Zap } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { numberOf } from '#contract/figure'
 import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { LOCAL_CONNECTION_ID as connectionId } from '#contract/values'

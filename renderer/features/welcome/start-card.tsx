@@ -1,6 +1,5 @@
 import { useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { ClientSnippets } from '../../domain/local-cluster/client-snippets.tsx'

@@ -1,7 +1,7 @@
 /** Calculates round tick values for the time axis and the value axis of a chart. */
 
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base/units'
-import { formatCompact } from '#broker/data/text/format-number'
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base'
+import { formatCompact } from '#broker/data'
 import { formatDate, formatTimeOfDay, type TimeZone, toWallClockMs } from '../../lib/format-time.ts'
 import type { Series, TimeRange } from './time-series.ts'
 

@@ -1,5 +1,5 @@
 import type { CSSProperties, PointerEvent } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { type Store, useStore } from '../../lib/create-store.ts'
 import { formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { PLOT_TOP, TIME_AXIS_HEIGHT, VALUE_AXIS_WIDTH } from './axis.ts'

@@ -1,7 +1,6 @@
 import { Table2 } from 'lucide-react'
 import { type CSSProperties, lazy, Suspense, useMemo, useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatDuration, formatInteger } from '#broker/data'
 import { createStore } from '../../lib/create-store.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
 import { IconButton } from '../button.tsx'

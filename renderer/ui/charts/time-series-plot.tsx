@@ -8,7 +8,7 @@ import {
   XAxis,
   YAxis,
 } from 'recharts'
-import { formatCompact } from '#broker/data/text/format-number'
+import { formatCompact } from '#broker/data'
 import type { TimeZone } from '../../lib/format-time.ts'
 import {
   findMaxValue,

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { formatDateTime, type TimeZone } from '../../lib/format-time.ts'
 import { Button } from '../button.tsx'
 import { CopyButton } from '../copy-button.tsx'

@@ -1,5 +1,5 @@
 import { Columns3 } from 'lucide-react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { Button } from '../button.tsx'
 import { findListExport } from '../csv-export.ts'
 import { MenuButton, type MenuEntry } from '../menu.tsx'

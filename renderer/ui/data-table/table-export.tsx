@@ -3,7 +3,7 @@
  * renders them out of sight, a batch at a time, and reads their cells, so that each column is defined only once.
  */
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { Button } from '../button.tsx'
 import { readShownValue, type ShownValue, saveCsv } from '../csv-export.ts'
 import { Notice } from '../notice.tsx'

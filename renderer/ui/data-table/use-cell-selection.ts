@@ -1,6 +1,6 @@
 /** The selected rectangle of a sheet. It is kept by row key and column id, so it follows rows that move. */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useMemo, useRef, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { copyRichText } from '../../lib/clipboard.ts'
 import { formatClipboard } from '../../lib/sheet-text.ts'
 import { type Column, type ColumnLayout, columnWidth } from './columns.ts'

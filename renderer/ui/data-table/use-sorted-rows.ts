@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { isSameList } from '#broker/base/compare'
+import { isSameList } from '#broker/base'
 import { type Column, type Sort, type SortValue, sortedIndexes } from './columns.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { type MouseEvent, type RefObject, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { ContextMenu, type MenuEntry } from '../menu.tsx'
 import { columnMenuEntries, exportEntry } from './column-menu.tsx'
 import type { CellPoint, Column } from './columns.ts'

@@ -1,5 +1,4 @@
-import { formatInteger } from '#broker/data/text/format-number'
-import { type Reading, readWholeNumber } from '#broker/data/text/read-amount'
+import { formatInteger, type Reading, readWholeNumber } from '#broker/data'
 import { type FieldProps, TextField } from './text-field.tsx'
 import { type EntryOptions, useEntry } from './use-entry.ts'
 

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useEffectEvent, useState } from 'react'
 import { flushSync } from 'react-dom'
-import type { Reading } from '#broker/data/text/read-amount'
+import type { Reading } from '#broker/data'
 
 export interface EntryOptions<T> {
   /** The value in use, as text. */

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { MenuButton } from '../menu.tsx'
 import { type TabOption, Tabs, type TabsProps } from './tabs.tsx'
 

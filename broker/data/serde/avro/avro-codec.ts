@@ -1,4 +1,4 @@
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { parseJsonNode } from '../../json/json-node.ts'
 import { PayloadError } from '../../payload-error.ts'
 import type { FieldSelection } from '../field-selection.ts'

@@ -3,9 +3,8 @@
  * value is shown as that value, and any other as a list. If a value can itself be a list, the text is always a list.
  */
 import zlib from 'node:zlib'
-import { MIB } from '../../../base/units.ts'
-import { decompress } from '../../../protocol/compression/codec.ts'
-import { isOutputLimitError, OutputTooLargeError } from '../../../protocol/compression/malformed.ts'
+import { MIB } from '../../../base/index.ts'
+import { decompress, isOutputLimitError, OutputTooLargeError } from '../../../protocol/index.ts'
 import { parseJsonNode } from '../../json/json-node.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { readPayload } from './avro-codec.ts'

@@ -1,5 +1,5 @@
-import type { Int64 } from '../../../base/int64.ts'
-import { corruptRecordError, RecordCursor } from '../../../protocol/record.ts'
+import type { Int64 } from '../../../base/index.ts'
+import { corruptRecordError, RecordCursor } from '../../../protocol/index.ts'
 import { PayloadError } from '../../payload-error.ts'
 
 const MAX_LONG_BYTES = 10

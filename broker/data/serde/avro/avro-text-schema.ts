@@ -1,4 +1,4 @@
-import { TYPE_PHRASES } from '../../../model/fixed-phrases.ts'
+import { TYPE_PHRASES } from '../../../model/index.ts'
 import type { JsonValue } from '../json-text/exact-json.ts'
 import { definitionRef, type TextSchema } from '../text-schema.ts'
 import {

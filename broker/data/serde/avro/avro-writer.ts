@@ -1,5 +1,5 @@
-import type { Int64 } from '../../../base/int64.ts'
-import { varintSize, writeVarint } from '../../../protocol/record.ts'
+import type { Int64 } from '../../../base/index.ts'
+import { varintSize, writeVarint } from '../../../protocol/index.ts'
 
 const INITIAL_SIZE_BYTES = 256
 

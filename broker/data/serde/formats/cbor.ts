@@ -1,6 +1,6 @@
 /** Converts CBOR (RFC 8949) to JSON text and back. Decoding works on tokens, so that it accepts any tag and any key. */
 import { encode, Token, Tokenizer, Type } from 'cborg'
-import { describeError } from '../../../base/logger.ts'
+import { describeError } from '../../../base/index.ts'
 import { type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { parseLogicalTime } from '../avro/logical-time.ts'

@@ -1,4 +1,3 @@
-import type { RecordCodec } from '../../../protocol/codec.ts'
 import { consumerGroupCurrentMemberAssignmentKey } from '../../../protocol/generated/consumer-group-current-member-assignment-key.ts'
 import { consumerGroupCurrentMemberAssignmentValue } from '../../../protocol/generated/consumer-group-current-member-assignment-value.ts'
 import { consumerGroupMemberMetadataKey } from '../../../protocol/generated/consumer-group-member-metadata-key.ts'
@@ -43,6 +42,7 @@ import { streamsGroupTopologyKey } from '../../../protocol/generated/streams-gro
 import { streamsGroupTopologyValue } from '../../../protocol/generated/streams-group-topology-value.ts'
 import { transactionLogKey } from '../../../protocol/generated/transaction-log-key.ts'
 import { transactionLogValue } from '../../../protocol/generated/transaction-log-value.ts'
+import type { RecordCodec } from '../../../protocol/index.ts'
 
 /** The codecs of a record type. The versions of the key codec are the int16 values that identify the type. */
 export type CoordinatorRecordType = readonly [key: AnyCodec, value: AnyCodec]

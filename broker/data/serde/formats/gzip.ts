@@ -1,9 +1,6 @@
 /** Text that the application has compressed itself, apart from the compression of the batch. */
 import zlib from 'node:zlib'
-import { assert } from '../../../base/assert.ts'
-import { describeError } from '../../../base/logger.ts'
-import { fieldsOf } from '../../../base/objects.ts'
-import { MIB } from '../../../base/units.ts'
+import { assert, describeError, fieldsOf, MIB } from '../../../base/index.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { readText } from '../text-decoder.ts'
 import type { FormatCodec } from './format-codec.ts'

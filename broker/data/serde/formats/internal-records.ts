@@ -2,10 +2,14 @@
  * Converts the records that Kafka's coordinators and MirrorMaker 2 write to JSON text. The fields have the names that
  * they have in Kafka's record definitions.
  */
-import { decodeConsumerAssignment, decodeSubscribedTopics } from '../../../protocol/consumer-protocol.ts'
+
 import type { GroupMetadataValue } from '../../../protocol/generated/group-metadata-value.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { Reader } from '../../../protocol/reader.ts'
+import {
+  decodeConsumerAssignment,
+  decodeSubscribedTopics,
+  KafkaError,
+  Reader,
+} from '../../../protocol/index.ts'
 import { PayloadError } from '../../payload-error.ts'
 import {
   type CoordinatorRecordType,

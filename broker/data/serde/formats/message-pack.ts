@@ -12,8 +12,7 @@ import {
   ExtensionCodec,
   encodeTimeSpecToTimestamp,
 } from '@msgpack/msgpack'
-import { divideInt64 } from '../../../base/int64.ts'
-import { describeError } from '../../../base/logger.ts'
+import { describeError, divideInt64 } from '../../../base/index.ts'
 import { type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { parseLogicalTime } from '../avro/logical-time.ts'

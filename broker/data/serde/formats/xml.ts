@@ -3,7 +3,7 @@
  * from it: `encode` takes XML, and `rewriteXml` carries changes of the JSON into the original.
  */
 import { isUtf8 } from 'node:buffer'
-import { MIB } from '../../../base/units.ts'
+import { MIB } from '../../../base/index.ts'
 import { type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { CHARACTER_SET_CODECS } from './character-sets.ts'

@@ -1,6 +1,6 @@
 /** Parses JSON without rounding large integers, such as the default of a `long` field. */
 
-import { fieldsOf, isObject } from '../../../base/objects.ts'
+import { fieldsOf, isObject } from '../../../base/index.ts'
 import { type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { jsonStringsOr } from '../../paths/json-tokens.ts'
 import { InvalidSchemaError } from '../schema-source.ts'

@@ -5,7 +5,7 @@
 import { Ajv, type AnySchemaObject, type ErrorObject, type ValidateFunction } from 'ajv'
 import { Ajv2019 } from 'ajv/dist/2019.js'
 import { Ajv2020 } from 'ajv/dist/2020.js'
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import type { JsonValue } from '../json-text/exact-json.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
 

@@ -4,8 +4,7 @@
  */
 
 import { isUtf8 } from 'node:buffer'
-import { int64FromJson } from '../../../base/int64.ts'
-import { fieldsOf } from '../../../base/objects.ts'
+import { fieldsOf, int64FromJson } from '../../../base/index.ts'
 import { getJsonProperty, type JsonNode, listJsonProperties, parseJsonNode } from '../../json/json-node.ts'
 import { isEnvelope } from '../../paths/is-envelope.ts'
 import { PayloadError } from '../../payload-error.ts'

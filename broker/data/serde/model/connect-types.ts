@@ -1,6 +1,6 @@
 /** The logical types of Kafka Connect and Debezium, by the name of their schema. */
 
-import { fieldsOf } from '../../../base/objects.ts'
+import { fieldsOf } from '../../../base/index.ts'
 import type { TimeType } from '../avro/logical-time.ts'
 
 /** A decimal whose scale is a parameter of the schema. */

@@ -1,6 +1,6 @@
 /** Formats values as Java's `toString` does. StringConverter, the file sink and several transforms produce this text. */
 
-import { DAY_MS } from '../../../base/units.ts'
+import { DAY_MS } from '../../../base/index.ts'
 import { shortestFloat } from '../shortest-float.ts'
 import { isArray, isMap, LOGICAL_NAMES, type Schema, Struct, type Value } from './schema.ts'
 

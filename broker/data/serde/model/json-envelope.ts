@@ -1,8 +1,8 @@
 /** The envelope of `schema` and `payload` in which Kafka's JsonConverter keeps a value. */
 
 import { isUtf8 } from 'node:buffer'
-import { describeError } from '../../../base/logger.ts'
-import { TRACE_PHRASES } from '../../../model/fixed-phrases.ts'
+import { describeError } from '../../../base/index.ts'
+import { TRACE_PHRASES } from '../../../model/index.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { DataError } from './data-error.ts'
 import { readJsonSchema, readSchemalessJson } from './read-json.ts'

@@ -1,6 +1,6 @@
 /** Connect's data as JSON with a JSON Schema. The properties `connect.*` keep what JSON's types cannot say. */
 
-import { isObject } from '../../../base/objects.ts'
+import { isObject } from '../../../base/index.ts'
 import { parseJsonNode } from '../../json/json-node.ts'
 import { followPointer } from '../json-text/exact-json.ts'
 import { DataError } from './data-error.ts'

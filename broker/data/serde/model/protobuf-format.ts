@@ -1,7 +1,6 @@
 /** Writes Connect's structs as Protobuf messages. Fields are numbered in their order. */
 import protobuf from 'protobufjs'
-import { fieldsOf } from '../../../base/objects.ts'
-import { DAY_MS } from '../../../base/units.ts'
+import { DAY_MS, fieldsOf } from '../../../base/index.ts'
 import { encodeMessageIndexes } from '../protobuf/message-indexes.ts'
 import { parseProtoFile } from '../protobuf/parse-protobuf.ts'
 import { Decimal } from '../values/decimal.ts'

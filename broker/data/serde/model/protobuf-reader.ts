@@ -1,9 +1,7 @@
 /** Reads Protobuf messages as Connect's structs. */
 
 import protobuf from 'protobufjs'
-import { toInt64 } from '../../../base/int64.ts'
-import { fieldsOf } from '../../../base/objects.ts'
-import { DAY_MS } from '../../../base/units.ts'
+import { DAY_MS, fieldsOf, toInt64 } from '../../../base/index.ts'
 import { readFieldParameters } from '../protobuf/field-parameters.ts'
 import { readMessageType } from '../protobuf/message-indexes.ts'
 import { parseProtoFile } from '../protobuf/parse-protobuf.ts'

@@ -2,7 +2,7 @@
  * The reverse of `connect-envelope.ts`: writes a readable payload as Connect's JsonConverter would. That converter checks
  * little when it reads: 3000000000 in an `int32` becomes -1294967296, and 1.5 becomes 1. So everything is checked here.
  */
-import { fieldsOf } from '../../../base/objects.ts'
+import { fieldsOf } from '../../../base/index.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { parseLogicalTime } from '../avro/logical-time.ts'

@@ -3,7 +3,7 @@
  * a field by its number, so a new name has the stored value, and only a new number has a default.
  */
 import protobuf from 'protobufjs'
-import { fieldsOf, isObject } from '../../../base/objects.ts'
+import { fieldsOf, isObject } from '../../../base/index.ts'
 import type { FieldSelection } from '../field-selection.ts'
 import { stringifyExactly } from '../json-text/exact-json.ts'
 import type { SchemaCodec, SchemaText } from '../schema-codec.ts'

@@ -1,5 +1,5 @@
 import type protobuf from 'protobufjs'
-import { fieldsOf } from '../../../base/objects.ts'
+import { fieldsOf } from '../../../base/index.ts'
 
 /** Returns the `params` of the option `confluent.field_meta`, such as `connect.name`. */
 export function readFieldParameters({ parsedOptions }: protobuf.Field): Readonly<Record<string, string>> {

@@ -1,6 +1,6 @@
 import protobuf from 'protobufjs'
 import protojson from 'protobufjs/ext/protojson.js'
-import { fieldsOf, isObject } from '../../../base/objects.ts'
+import { fieldsOf, isObject } from '../../../base/index.ts'
 import { shortestFloat } from '../shortest-float.ts'
 import { hasPresence } from './negative-zeros.ts'
 import { isExtension } from './protobuf-names.ts'

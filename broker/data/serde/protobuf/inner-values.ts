@@ -5,7 +5,7 @@
 
 import protobuf from 'protobufjs'
 import protojson from 'protobufjs/ext/protojson.js'
-import { fieldsOf, isObject } from '../../../base/objects.ts'
+import { fieldsOf, isObject } from '../../../base/index.ts'
 import { BYTE_MARKS } from '../../paths/byte-marks.ts'
 import { quoteValue } from '../../text/quoted-text.ts'
 import { type BytesField, isNumericName, readBytes, reportedParts, showBytes } from '../inner-bytes.ts'

@@ -3,7 +3,7 @@
  * the schema id. Example: `[1, 0]` is the first message inside the second message.
  */
 import protobuf from 'protobufjs'
-import { RecordCursor, varintSize, writeVarint } from '../../../protocol/record.ts'
+import { RecordCursor, varintSize, writeVarint } from '../../../protocol/index.ts'
 import { PayloadError } from '../../payload-error.ts'
 import type { ProtoFile } from './parse-protobuf.ts'
 

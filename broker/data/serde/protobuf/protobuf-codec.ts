@@ -2,7 +2,7 @@
 
 import protobuf from 'protobufjs'
 import protojson from 'protobufjs/ext/protojson.js'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { BYTE_MARKS } from '../../paths/byte-marks.ts'
 import { PayloadError } from '../../payload-error.ts'

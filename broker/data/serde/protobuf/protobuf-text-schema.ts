@@ -1,5 +1,5 @@
 import protobuf from 'protobufjs'
-import { TYPE_PHRASES } from '../../../model/fixed-phrases.ts'
+import { TYPE_PHRASES } from '../../../model/index.ts'
 import { DECIMAL_NAME, VARIABLE_DECIMAL_NAME } from '../model/connect-types.ts'
 import { definitionRef, type TextSchema } from '../text-schema.ts'
 import { readFieldParameters } from './field-parameters.ts'

@@ -8,7 +8,7 @@
  */
 
 import protobuf from 'protobufjs'
-import { fieldsOf } from '../../../base/objects.ts'
+import { fieldsOf } from '../../../base/index.ts'
 import { closeObject, type FieldSelection, type FieldUse } from '../field-selection.ts'
 import { showBytes } from '../inner-bytes.ts'
 import { stringifyExactly } from '../json-text/exact-json.ts'

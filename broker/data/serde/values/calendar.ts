@@ -1,6 +1,6 @@
 /** Days and times in the Gregorian calendar. */
 
-import { DAY_MS } from '../../../base/units.ts'
+import { DAY_MS } from '../../../base/index.ts'
 import { quoteValue } from '../../text/quoted-text.ts'
 import { DataError } from '../model/data-error.ts'
 

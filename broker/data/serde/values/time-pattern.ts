@@ -1,6 +1,6 @@
 /** The patterns of Java's DateTimeFormatter and SimpleDateFormat, in English. Parsing ignores case, and takes missing fields from 1970-01-01. */
 
-import { DAY_MS } from '../../../base/units.ts'
+import { DAY_MS } from '../../../base/index.ts'
 import { quoteValue } from '../../text/quoted-text.ts'
 import { toInstantMs } from '../../time/zone-offset.ts'
 import { DataError } from '../model/data-error.ts'

@@ -1,6 +1,6 @@
 /** Checks a config without a worker: for what it does on Java, and for settings that fail to hide data. */
-import { assert } from '../../../base/assert.ts'
-import { isSecretSetting } from '../../../data/text/config-secrets.ts'
+import { assert } from '../../../base/index.ts'
+import { isSecretSetting } from '../../../data/index.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import { withCloudFormat } from '../connectors/datagen/cloud-formats.ts'
 import { isNamed } from '../find-plugin.ts'

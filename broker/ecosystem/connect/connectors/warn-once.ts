@@ -1,5 +1,5 @@
 /** Keeps a warning about each row of a table from flooding the worker. */
-import { BoundedCache } from '../../../base/bounded-cache.ts'
+import { BoundedCache } from '../../../base/index.ts'
 import type { SourceContext } from '../plugin.ts'
 
 const MAX_REMEMBERED_WARNINGS = 10_000

@@ -1,9 +1,7 @@
 /** Decides what a converter does with a record of which Connect's data model would lose a part. */
 
-import { DataError } from '../../../data/serde/model/data-error.ts'
-import { observeLosses, type ReadLoss } from '../../../data/serde/model/read-losses.ts'
-import type { Data } from '../../../data/serde/model/schema.ts'
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+import { quoteValue } from '../../../data/index.ts'
+import { type Data, DataError, observeLosses, type ReadLoss } from '../../../data/serde/index.ts'
 import type { NoteChange } from '../plugin.ts'
 import type { SettingDefinition, Settings } from '../settings.ts'
 

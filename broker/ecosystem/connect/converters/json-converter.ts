@@ -1,15 +1,19 @@
 /** Kafka's JsonConverter, with and without the envelope of `schema` and `payload`. */
 
-import type { JsonNode } from '../../../data/json/json-node.ts'
-import { DataError } from '../../../data/serde/model/data-error.ts'
+import type { JsonNode } from '../../../data/index.ts'
 import {
   createEnvelopeReader,
+  createJsonWriter,
+  type Data,
+  DataError,
+  NULL_DATA,
   parseJsonBytes,
+  readJsonValue,
+  readSchemalessJson,
+  type Schema,
+  type Value,
   wrapInEnvelope,
-} from '../../../data/serde/model/json-envelope.ts'
-import { readJsonValue, readSchemalessJson } from '../../../data/serde/model/read-json.ts'
-import { type Data, NULL_DATA, type Schema, type Value } from '../../../data/serde/model/schema.ts'
-import { createJsonWriter } from '../../../data/serde/model/write-json.ts'
+} from '../../../data/serde/index.ts'
 import type { ConverterPlugin } from '../plugin.ts'
 import { refused, withoutEffect } from '../settings.ts'
 import { guardLosses, LOSSES_SETTING } from './guard-losses.ts'

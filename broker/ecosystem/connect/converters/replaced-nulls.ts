@@ -8,7 +8,7 @@ import {
   type Schema,
   Struct,
   type StructSchema,
-} from '../../../data/serde/model/schema.ts'
+} from '../../../data/serde/index.ts'
 
 /** In a change event, null in these parts says that something is not known. It is no value of a row. */
 const ENVELOPE_PARTS = ['before', 'source']

@@ -1,21 +1,22 @@
 /** The converters for strings, bytes, numbers and headers. */
 import { isUtf8 } from 'node:buffer'
-import { readInt64, writeInt64 } from '../../../base/int64.ts'
-import { DataError } from '../../../data/serde/model/data-error.ts'
-import { formatJavaText } from '../../../data/serde/model/java-text.ts'
+import { readInt64, writeInt64 } from '../../../base/index.ts'
 import {
+  DataError,
+  formatJavaText,
   isArray,
   isMap,
   NULL_DATA,
   OPTIONAL_STRING_SCHEMA,
   type PrimitiveType,
+  readAnyText,
   type Schema,
   STRING_SCHEMA,
   Struct,
   type Value,
-} from '../../../data/serde/model/schema.ts'
-import { writeReadableJson } from '../../../data/serde/model/write-json.ts'
-import { readAnyText, writeAnyText } from '../../../data/serde/values/utf8-text.ts'
+  writeAnyText,
+  writeReadableJson,
+} from '../../../data/serde/index.ts'
 import type { Converter, ConverterPlugin } from '../plugin.ts'
 
 const OPTIONAL_BYTES_SCHEMA: Schema = { type: 'bytes', optional: true }

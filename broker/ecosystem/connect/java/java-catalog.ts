@@ -1,5 +1,5 @@
 /** The Java classes that a worker can run, and which configs need them. It starts no JVM. */
-import { ADD_PLUGIN_PHRASES } from '../../../model/fixed-phrases.ts'
+import { ADD_PLUGIN_PHRASES } from '../../../model/index.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import { ConfigError } from '../errors.ts'
 import { isNamed } from '../find-plugin.ts'

@@ -1,7 +1,7 @@
 /** Prepares and checks the config of a Java connector. */
 import { z } from 'zod'
-import { describeError } from '../../../base/logger.ts'
-import { ConnectError } from '../../../data/serde/model/data-error.ts'
+import { describeError } from '../../../base/index.ts'
+import { ConnectError } from '../../../data/serde/index.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import { RUNTIME_SETTING } from '../common-settings.ts'
 import { REGISTRY_CONVERTERS } from '../converters/registry/registry-converters.ts'

@@ -3,12 +3,9 @@
  * is stopped, or has not run since its pause began, does not exist in the JVM.
  */
 import { z } from 'zod'
-import { backoffMs } from '../../../base/backoff.ts'
-import { ChangeNotifier } from '../../../base/change-notifier.ts'
-import { delay } from '../../../base/clock.ts'
-import { describeError } from '../../../base/logger.ts'
-import { ConnectError } from '../../../data/serde/model/data-error.ts'
-import { findServiceError, nullIfNotFound } from '../../../system/http/service-error.ts'
+import { backoffMs, ChangeNotifier, delay, describeError } from '../../../base/index.ts'
+import { ConnectError } from '../../../data/serde/index.ts'
+import { findServiceError, nullIfNotFound } from '../../../system/index.ts'
 import { RetriableError } from '../errors.ts'
 import { keepWarning, SKIPPED_WARNING } from '../runtime/kept-warnings.ts'
 import {

@@ -138,7 +138,7 @@ describe('the Java worker', {
     }
     fs.writeFileSync(
       script,
-      `import { startCluster } from '${new URL('../../../index.ts', import.meta.url).href}'
+      `import { startCluster } from '${new URL('../../../launch/index.ts', import.meta.url).href}'
       const cluster = await startCluster(${JSON.stringify(options)})
       const { username, password } = cluster.supervisor.options.client
       const get = (route) => fetch(cluster.connect + route, { headers: { authorization: 'Basic ' + btoa(username + ':' + password) } })

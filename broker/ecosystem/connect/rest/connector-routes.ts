@@ -1,10 +1,7 @@
 /** The routes below `/connectors`, except those for offsets. */
 
-import { getJsonProperty } from '../../../data/json/json-node.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRequest } from '../../../system/http/http-request.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import { getJsonProperty } from '../../../data/index.ts'
+import { HttpError, type HttpRequest, type HttpRoute, jsonReply } from '../../../system/index.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
 import type { Status, TargetState } from '../runtime/worker-topics.ts'
 import type { Config } from '../settings.ts'

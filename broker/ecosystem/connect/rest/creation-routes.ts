@@ -1,11 +1,8 @@
 /** The routes that Loupe's own clients call before they create a connector. They change nothing. */
 
-import { RegistryClient } from '../../../client/registry/registry-client.ts'
-import { getJsonProperty, type JsonNode } from '../../../data/json/json-node.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRequest } from '../../../system/http/http-request.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import { RegistryClient } from '../../../client/index.ts'
+import { getJsonProperty, type JsonNode } from '../../../data/index.ts'
+import { HttpError, type HttpRequest, type HttpRoute, jsonReply } from '../../../system/index.ts'
 import { listWorkerConverters } from '../checks/check-config.ts'
 import {
   type CompletionFacts,

@@ -1,6 +1,5 @@
 /** Shows, restarts and stops the Java worker. No route adds a plugin. */
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import { type HttpRoute } from '../../../system/http/http-routes.ts'
+import { type HttpRoute, jsonReply } from '../../../system/index.ts'
 import { type ConnectWorker } from '../runtime/worker.ts'
 import { emptyReply } from './rest-body.ts'
 

@@ -1,7 +1,5 @@
 /** Reads and sets log levels (KIP-495, KIP-976). */
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import { HttpError, type HttpRoute, jsonReply } from '../../../system/index.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
 import { emptyReply, readBody, readSettingValues } from './rest-body.ts'
 

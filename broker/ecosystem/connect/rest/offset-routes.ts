@@ -1,9 +1,7 @@
 /** Reads, alters and resets the offsets of a connector (KIP-875). */
 
-import { getJsonProperty, parseJsonNode } from '../../../data/json/json-node.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import { getJsonProperty, parseJsonNode } from '../../../data/index.ts'
+import { HttpError, type HttpRoute, jsonReply } from '../../../system/index.ts'
 import type { OffsetFields } from '../plugin.ts'
 import { withSourceStore } from '../runtime/source-store.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'

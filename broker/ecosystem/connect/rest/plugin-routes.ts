@@ -1,13 +1,9 @@
 /** The routes about the worker and its plugins, and Loupe's additions below `/loupe`. */
 
-import { describeError } from '../../../base/logger.ts'
-import { fieldsOf } from '../../../base/objects.ts'
-import { getJsonProperty, type JsonNode } from '../../../data/json/json-node.ts'
-import { ONLY_IN_JAVA } from '../../../model/fixed-phrases.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRequest } from '../../../system/http/http-request.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import { describeError, fieldsOf } from '../../../base/index.ts'
+import { getJsonProperty, type JsonNode } from '../../../data/index.ts'
+import { ONLY_IN_JAVA } from '../../../model/index.ts'
+import { HttpError, type HttpRequest, type HttpRoute, jsonReply } from '../../../system/index.ts'
 import { checkConfig, listWorkerConverters } from '../checks/check-config.ts'
 import { findTruncatingSinks } from '../connectors/debezium/truncates.ts'
 import { CONNECT_VERSION, findPlugin } from '../find-plugin.ts'

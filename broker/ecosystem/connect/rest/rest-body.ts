@@ -1,9 +1,7 @@
 /** Reads the bodies of requests. Java answers a malformed body with 500; Loupe answers 400 and says what is wrong. */
-import { describeError } from '../../../base/logger.ts'
-import { type JsonNode, parseJsonNode } from '../../../data/json/json-node.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import type { HttpReply } from '../../../system/http/http-reply.ts'
-import type { HttpRequest } from '../../../system/http/http-request.ts'
+import { describeError } from '../../../base/index.ts'
+import { type JsonNode, parseJsonNode } from '../../../data/index.ts'
+import { HttpError, type HttpReply, type HttpRequest } from '../../../system/index.ts'
 
 /** @throws HttpError 415 or 400. */
 export async function readBody(request: HttpRequest): Promise<JsonNode> {

@@ -1,11 +1,7 @@
 /** Requests, lists and cancels snapshots of single tables. Java workers do not have these routes. */
 import { randomUUID } from 'node:crypto'
-import { getJsonProperty } from '../../../data/json/json-node.ts'
-import { formatNames } from '../../../data/text/format-names.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRequest } from '../../../system/http/http-request.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import { formatNames, getJsonProperty } from '../../../data/index.ts'
+import { HttpError, type HttpRequest, type HttpRoute, jsonReply } from '../../../system/index.ts'
 import { REQUEST_PREFIX } from '../connectors/debezium/snapshot-requests.ts'
 import { keepNote, readNotes } from '../runtime/kept-notes.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'

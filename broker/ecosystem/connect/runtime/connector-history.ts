@@ -1,5 +1,5 @@
 /** The log and the last hour of each connector. They outlast changes of its config, but not the worker. */
-import { type Clock } from '../../../base/clock.ts'
+import type { Clock } from '../../../base/index.ts'
 import { type TaskCounts } from '../tasks/task-messages.ts'
 
 const MAX_LOG_ENTRIES = 500

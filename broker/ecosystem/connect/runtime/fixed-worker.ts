@@ -2,9 +2,8 @@
  * A worker for a fixed list of connectors. It has no REST API, and keeps their configs, with their passwords, out of
  * the config topic. Of several such workers in one group, one is active.
  */
-import { delay } from '../../../base/clock.ts'
-import { describeError } from '../../../base/logger.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
+import { delay, describeError } from '../../../base/index.ts'
+import { HttpError } from '../../../system/index.ts'
 import type { Config } from '../settings.ts'
 import { readWorkerNames } from '../worker-options.ts'
 import { RunningConnector } from './running-connector.ts'

@@ -1,5 +1,5 @@
 /** The log levels of the worker. As in Log4j, a logger is named after a class and inherits the level of its package. */
-import { ConnectError } from '../../../data/serde/model/data-error.ts'
+import { ConnectError } from '../../../data/serde/index.ts'
 
 /** From the fewest lines to the most. */
 const LEVELS = ['OFF', 'FATAL', 'ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE']

@@ -1,5 +1,5 @@
 /** One connector with one config and target state. A change of either replaces this object. */
-import { ConnectError } from '../../../data/serde/model/data-error.ts'
+import { ConnectError } from '../../../data/serde/index.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { CONNECT_VERSION } from '../find-plugin.ts'
 import type { ConnectorPlugin } from '../plugin.ts'

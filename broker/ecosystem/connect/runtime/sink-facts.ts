@@ -1,9 +1,7 @@
 /** What the cluster knows about a sink that does not exist yet. Each function asks nothing for a config without topics. */
-import type { Clock } from '../../../base/clock.ts'
-import { fieldsOf } from '../../../base/objects.ts'
-import type { KafkaClient } from '../../../client/library.ts'
-import type { RegistryClient } from '../../../client/registry/registry-client.ts'
-import { readSchemaFrame } from '../../../protocol/schema-frame.ts'
+import { type Clock, fieldsOf } from '../../../base/index.ts'
+import type { KafkaClient, RegistryClient } from '../../../client/index.ts'
+import { readSchemaFrame } from '../../../protocol/index.ts'
 import type { TopicKinds } from '../checks/complete-config.ts'
 import { isChangeRecord, type SchemaOutline } from '../connectors/debezium/change-records.ts'
 import { type Config, splitList } from '../settings.ts'

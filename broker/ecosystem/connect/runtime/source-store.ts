@@ -2,7 +2,7 @@
  * Finds the cluster that has the offsets and transactions of a source. That is the cluster of its records, so that both
  * can share a transaction. Only a mirror can write to another cluster than the worker's.
  */
-import type { KafkaClient } from '../../../client/library.ts'
+import type { KafkaClient } from '../../../client/index.ts'
 import type { ConnectorPlugin } from '../plugin.ts'
 import { type Config, Settings } from '../settings.ts'
 import { withKafkaClients } from '../tasks/kafka-clients.ts'

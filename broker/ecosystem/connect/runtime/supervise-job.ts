@@ -1,5 +1,5 @@
 /** Starts a job, and ends it if it hangs. A job that loops, leaks or crashes only fails itself. */
-import type { Clock } from '../../../base/clock.ts'
+import type { Clock } from '../../../base/index.ts'
 import type { Job, JobChannel, JobFailure, JobMessage, LaunchJob } from '../tasks/task-messages.ts'
 
 /** A job that sends nothing during this many checks, one per second, is blocked. Counting checks ignores a sleeping laptop. */

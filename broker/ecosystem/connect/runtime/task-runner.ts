@@ -1,8 +1,6 @@
 /** Keeps one task running: starts it again after a temporary failure, with a growing delay, and remembers why. */
 
-import { backoffMs } from '../../../base/backoff.ts'
-import { delay } from '../../../base/clock.ts'
-import type { Random } from '../../../base/random.ts'
+import { backoffMs, delay, type Random } from '../../../base/index.ts'
 import { toFailure } from '../tasks/run-job.ts'
 import type { JobFailure, JobMessage, Note, TaskCounts, TaskJob } from '../tasks/task-messages.ts'
 import { SKIPPED_WARNING } from './kept-warnings.ts'

@@ -1,10 +1,7 @@
 /** Checks the config of a connector, and describes its settings in the shape of Connect's REST API. */
 
-import type { Clock } from '../../../base/clock.ts'
-import { describeError } from '../../../base/logger.ts'
-import type { Network } from '../../../base/network.ts'
-import { fieldsOf } from '../../../base/objects.ts'
-import type { KafkaClient } from '../../../client/library.ts'
+import { type Clock, describeError, fieldsOf, type Network } from '../../../base/index.ts'
+import type { KafkaClient } from '../../../client/index.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { withCloudFormat } from '../connectors/datagen/cloud-formats.ts'
 import { ConfigError, UnsupportedError } from '../errors.ts'

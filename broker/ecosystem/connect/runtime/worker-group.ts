@@ -2,10 +2,10 @@
  * Makes sure that only one worker runs the connectors. Loupe joins the group of the Java workers with a protocol of its
  * own, so Kafka rejects whichever kind comes second. Of several Loupe workers, one is active and the others wait.
  */
-import { describeError } from '../../../base/logger.ts'
-import type { KafkaClient } from '../../../client/library.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
+import { describeError } from '../../../base/index.ts'
+import type { KafkaClient } from '../../../client/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
+import { HttpError } from '../../../system/index.ts'
 
 /** The lowest value that brokers accept by default. After a crash, the next worker waits this long. */
 const SESSION_TIMEOUT_MS = 6_000

@@ -1,6 +1,5 @@
-import type { Network } from '../../../base/network.ts'
-import type { Random } from '../../../base/random.ts'
-import type { KafkaClient } from '../../../client/library.ts'
+import type { Network, Random } from '../../../base/index.ts'
+import type { KafkaClient } from '../../../client/index.ts'
 import type { AppSecrets } from '../system/app-secrets.ts'
 import type { OpenClient } from '../tasks/kafka-clients.ts'
 import type { WorkerOptions } from '../worker-options.ts'

@@ -1,9 +1,8 @@
 /** The config, offset and status topics, in the formats of Kafka Connect, so that Java workers can take them over. */
 
-import { fieldsOf } from '../../../base/objects.ts'
-import { MIB } from '../../../base/units.ts'
-import type { CompactedTopicReader, KafkaClient, Producer } from '../../../client/library.ts'
-import { parseJsonNode } from '../../../data/json/json-node.ts'
+import { fieldsOf, MIB } from '../../../base/index.ts'
+import type { CompactedTopicReader, KafkaClient, Producer } from '../../../client/index.ts'
+import { parseJsonNode } from '../../../data/index.ts'
 import type { Config } from '../settings.ts'
 import { toOffsetKey } from '../tasks/offset-json.ts'
 import { ensureTopic } from '../tasks/task-context.ts'

@@ -3,8 +3,8 @@
  * Reading creates no topic and joins no group.
  */
 import pLimit from 'p-limit'
-import { describeError } from '../../../base/logger.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
+import { describeError } from '../../../base/index.ts'
+import { HttpError } from '../../../system/index.ts'
 import { explainJavaSteps, validateInJava } from '../java/java-config.ts'
 import { JavaConnector } from '../java/java-connector.ts'
 import { type JavaWorker } from '../java/java-worker.ts'

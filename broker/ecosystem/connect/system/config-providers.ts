@@ -2,8 +2,7 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { listSecretParts } from '../../../data/text/config-secrets.ts'
-import { parseProperties } from '../../../data/text/java-properties.ts'
+import { listSecretParts, parseProperties } from '../../../data/index.ts'
 import { ConfigError } from '../errors.ts'
 import type { Config } from '../settings.ts'
 import type { ConnectOptions } from '../worker-options.ts'

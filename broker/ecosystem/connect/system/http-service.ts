@@ -1,9 +1,14 @@
 /** An HTTP server that a plugin uses, with errors that say whether to try again. */
 
-import { ConnectError } from '../../../data/serde/model/data-error.ts'
-import { basicAuthorization, type HttpEndpoint, splitLogin } from '../../../system/http/http-client.ts'
-import { ServiceClient, type ServiceRuntime } from '../../../system/http/service-client.ts'
-import type { ServiceError } from '../../../system/http/service-error.ts'
+import { ConnectError } from '../../../data/serde/index.ts'
+import {
+  basicAuthorization,
+  type HttpEndpoint,
+  ServiceClient,
+  type ServiceError,
+  type ServiceRuntime,
+  splitLogin,
+} from '../../../system/index.ts'
 import { ConfigError, describeCause, RetriableError } from '../errors.ts'
 import { type Settings } from '../settings.ts'
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { describeError } from '../../../base/logger.ts'
+import { describeError } from '../../../base/index.ts'
 import type { Plugin } from '../plugin.ts'
 
 const MAX_PLUGIN_FILES = 100

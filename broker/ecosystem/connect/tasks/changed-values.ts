@@ -1,5 +1,5 @@
 /** Counts the values that the transforms, the converters and the sink of one task change, and warns of each cause. */
-import { BoundedCache } from '../../../base/bounded-cache.ts'
+import { BoundedCache } from '../../../base/index.ts'
 import { warnOnce } from '../connectors/warn-once.ts'
 import type { Notes, ValueChange } from '../plugin.ts'
 import type { Settings } from '../settings.ts'

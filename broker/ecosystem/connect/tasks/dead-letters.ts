@@ -1,5 +1,5 @@
 /** Writes the records that a sink skips to its dead letter topic, with Kafka's headers. */
-import type { Producer } from '../../../client/library.ts'
+import type { Producer } from '../../../client/index.ts'
 import { describeCause, formatTrace } from '../errors.ts'
 import type { RawRecord, RecordError } from './pipeline.ts'
 import { ensureTopic, readClientOptions, type TaskContext } from './task-context.ts'

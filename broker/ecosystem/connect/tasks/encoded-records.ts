@@ -1,7 +1,6 @@
 /** Applies transforms to records that skip the converters. A transform sees their keys, values and headers as bytes. */
-import type { BatchRecord } from '../../../client/library.ts'
-import { formatJavaText } from '../../../data/serde/model/java-text.ts'
-import type { Data, Schema } from '../../../data/serde/model/schema.ts'
+import type { BatchRecord } from '../../../client/index.ts'
+import { type Data, formatJavaText, type Schema } from '../../../data/serde/index.ts'
 import type { ConnectRecord, EncodedRecords } from '../plugin.ts'
 import { type TaskContext, tolerate } from './task-context.ts'
 

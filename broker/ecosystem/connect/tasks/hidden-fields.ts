@@ -1,7 +1,7 @@
 /** Watches the steps that mask or drop fields, and warns if they leave one as it is. */
 
-import { isArray, isMap, Struct, type Value } from '../../../data/serde/model/schema.ts'
-import { quoteForeign } from '../../../data/text/quoted-text.ts'
+import { quoteForeign } from '../../../data/index.ts'
+import { isArray, isMap, Struct, type Value } from '../../../data/serde/index.ts'
 import { asEnvelope } from '../connectors/debezium/extract-new-record-state.ts'
 import type { ConnectRecord, Hiding, Notes } from '../plugin.ts'
 

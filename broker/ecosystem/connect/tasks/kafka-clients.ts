@@ -1,5 +1,5 @@
 /** Lends Kafka clients to a connector. */
-import type { KafkaClient } from '../../../client/library.ts'
+import type { KafkaClient } from '../../../client/index.ts'
 import type { KafkaClients } from '../plugin.ts'
 
 /** Creates a client for another cluster. The host provides it, because it needs the network and its security. */

@@ -1,8 +1,13 @@
 /** Masks a record before the transforms of a preview, which could otherwise rename, move or test a hidden field. */
 
-import { ROOT_PLACE, type RulePlace } from '../../../data/masking/field-rules.ts'
-import { findLabels, type Member } from '../../../data/masking/labels.ts'
-import type { Masker } from '../../../data/masking/masker.ts'
+import { MASK } from '../../../data/index.ts'
+import {
+  findLabels,
+  type Masker,
+  type Member,
+  ROOT_PLACE,
+  type RulePlace,
+} from '../../../data/masking/index.ts'
 import {
   type Data,
   isArray,
@@ -12,8 +17,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../data/serde/model/schema.ts'
-import { MASK } from '../../../data/text/mask.ts'
+} from '../../../data/serde/index.ts'
 import type { ConnectRecord } from '../plugin.ts'
 
 /** A hidden field becomes a string. A value whose type cannot hold a mask becomes null. */

@@ -1,6 +1,6 @@
 /** Samples the topics of a sink. */
-import type { Clock } from '../../../base/clock.ts'
-import type { KafkaClient, TopicMetadata } from '../../../client/library.ts'
+import type { Clock } from '../../../base/index.ts'
+import type { KafkaClient, TopicMetadata } from '../../../client/index.ts'
 import type { RawRecord } from './pipeline.ts'
 
 const READ_TIMEOUT_MS = 5_000

@@ -1,8 +1,7 @@
 /** Source partitions and offsets as the JSON of the offsets topic. */
-import { toInt64 } from '../../../base/int64.ts'
-import type { JsonNode } from '../../../data/json/json-node.ts'
-import { DataError } from '../../../data/serde/model/data-error.ts'
-import { writeReadableJson } from '../../../data/serde/model/write-json.ts'
+import { toInt64 } from '../../../base/index.ts'
+import type { JsonNode } from '../../../data/index.ts'
+import { DataError, writeReadableJson } from '../../../data/serde/index.ts'
 import type { OffsetFields } from '../plugin.ts'
 
 /** Keeps the order of the fields. */

@@ -1,11 +1,15 @@
 /** The converters and transforms of a connector. */
 
-import type { BatchRecord } from '../../../client/library.ts'
-import { detectWindowFormat } from '../../../data/serde/formats/windowed-key.ts'
-import { ConnectError, DataError } from '../../../data/serde/model/data-error.ts'
-import { type Data, NULL_DATA } from '../../../data/serde/model/schema.ts'
-import { setQuotedField } from '../../../data/text/quoted-text.ts'
-import { TRACE_PHRASES, TRANSFORM_LABEL } from '../../../model/fixed-phrases.ts'
+import type { BatchRecord } from '../../../client/index.ts'
+import { setQuotedField } from '../../../data/index.ts'
+import {
+  ConnectError,
+  type Data,
+  DataError,
+  detectWindowFormat,
+  NULL_DATA,
+} from '../../../data/serde/index.ts'
+import { TRACE_PHRASES, TRANSFORM_LABEL } from '../../../model/index.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { TRUNCATE_REPAIR, TRUNCATES_SETTING } from '../connectors/debezium/truncates.ts'
 import { ConfigError, describeCause } from '../errors.ts'

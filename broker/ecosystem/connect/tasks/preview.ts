@@ -1,10 +1,9 @@
 /** Passes a few real records through the converters and each transform, and writes nothing. */
 
 import { isUtf8 } from 'node:buffer'
-import type { KafkaClient, TopicMetadata } from '../../../client/library.ts'
-import { Masker, type MaskerRules } from '../../../data/masking/masker.ts'
-import type { Data } from '../../../data/serde/model/schema.ts'
-import { writeJsonSchema, writeReadableJson } from '../../../data/serde/model/write-json.ts'
+import type { KafkaClient, TopicMetadata } from '../../../client/index.ts'
+import { Masker, type MaskerRules } from '../../../data/masking/index.ts'
+import { type Data, writeJsonSchema, writeReadableJson } from '../../../data/serde/index.ts'
 import { asEnvelope } from '../connectors/debezium/extract-new-record-state.ts'
 import { describeCause } from '../errors.ts'
 import type { ConnectRecord, PluginContext, SourcePlugin } from '../plugin.ts'

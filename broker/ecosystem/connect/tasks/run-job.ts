@@ -1,7 +1,7 @@
 /** The code that runs inside the thread or process of a job. */
 
-import { SeededRandom } from '../../../base/random.ts'
-import { KafkaClient, type KafkaClientOptions } from '../../../client/library.ts'
+import { SeededRandom } from '../../../base/index.ts'
+import { KafkaClient, type KafkaClientOptions } from '../../../client/index.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import { beforeRecords, describeCause, formatTrace } from '../errors.ts'
 import type { Notes, PluginContext } from '../plugin.ts'

@@ -1,9 +1,8 @@
 /** Runs a sink task. An offset is committed only after the sink and the dead letter topic have the records before it. */
 
-import { partitionKey } from '../../../base/partition-key.ts'
-import { isKafkaError } from '../../../client/failures.ts'
-import type { Consumer, TopicPartition } from '../../../client/library.ts'
-import type { KafkaError } from '../../../protocol/kafka-error.ts'
+import { partitionKey } from '../../../base/index.ts'
+import { type Consumer, isKafkaError, type TopicPartition } from '../../../client/index.ts'
+import type { KafkaError } from '../../../protocol/index.ts'
 import { beforeRecords } from '../errors.ts'
 import type { RecordOrigin, SinkPlugin, SinkRecord, SinkTask } from '../plugin.ts'
 import { DeadLetters } from './dead-letters.ts'

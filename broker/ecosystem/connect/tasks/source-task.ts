@@ -4,9 +4,9 @@ import {
   BatchSendError,
   type Producer,
   type TransactionalProducer,
-} from '../../../client/library.ts'
-import { parseJsonNode } from '../../../data/json/json-node.ts'
-import { ConnectError } from '../../../data/serde/model/data-error.ts'
+} from '../../../client/index.ts'
+import { parseJsonNode } from '../../../data/index.ts'
+import { ConnectError } from '../../../data/serde/index.ts'
 import type { EncodedRecords, OffsetFields, SourceBatch, SourcePlugin, SourceTarget } from '../plugin.ts'
 import { type Settings, withPrefix } from '../settings.ts'
 import { readWorkerNames } from '../worker-options.ts'

@@ -1,10 +1,9 @@
 /** What the loops of source and sink tasks share. */
 
-import { describeError } from '../../../base/logger.ts'
-import { fieldsOf } from '../../../base/objects.ts'
-import { fromJavaProperties, type KafkaClient } from '../../../client/library.ts'
-import { quoteForeign } from '../../../data/text/quoted-text.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { describeError, fieldsOf } from '../../../base/index.ts'
+import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
+import { quoteForeign } from '../../../data/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { ConfigError, RetriableError, UnsupportedError } from '../errors.ts'
 import type { ConnectorPlugin, Notes, PluginContext } from '../plugin.ts'
 import { withPrefix } from '../settings.ts'

@@ -1,6 +1,6 @@
 /** The messages between the worker and the thread or process of a task. All of them are JSON. */
 
-import type { MaskerRules } from '../../../data/masking/masker.ts'
+import type { MaskerRules } from '../../../data/masking/index.ts'
 import type { Plugin, RecordOrigin } from '../plugin.ts'
 import type { Config, SettingDefinition } from '../settings.ts'
 import type { WorkerOptions } from '../worker-options.ts'

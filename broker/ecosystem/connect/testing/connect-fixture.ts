@@ -3,9 +3,12 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { expect } from 'vitest'
-import { type ConnectOptions, KafkaClient, type StartClusterOptions, systemRuntime } from '../../../index.ts'
+import { KafkaClient } from '../../../client/index.ts'
+import type { StartClusterOptions } from '../../../launch/start-cluster.ts'
+import { systemRuntime } from '../../../system/index.ts'
 import { startTestCluster } from '../../../testing/start-test-cluster.ts'
 import { scaleTimeout } from '../../../testing/time-limits.ts'
+import type { ConnectOptions } from '../worker-options.ts'
 
 /** The options of `expect.poll` for something that a task does. */
 export const SOON = { timeout: scaleTimeout(30_000), interval: 100 }

@@ -1,5 +1,5 @@
 /** Short calls for tests that mirror between clusters. */
-import type { BatchRecord, KafkaClient, TopicPartition } from '../../../client/library.ts'
+import type { BatchRecord, KafkaClient, TopicPartition } from '../../../client/index.ts'
 
 /** Creates a topic with the default number of replicas. */
 export async function createTopic(

@@ -1,6 +1,7 @@
 /** Runs converters and transforms without a cluster. */
 
-import { KafkaClient, systemRuntime } from '../../../index.ts'
+import { KafkaClient } from '../../../client/index.ts'
+import { systemRuntime } from '../../../system/index.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import type { Config } from '../settings.ts'
 import { ChangedValues } from '../tasks/changed-values.ts'

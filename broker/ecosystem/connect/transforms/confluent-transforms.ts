@@ -1,7 +1,5 @@
 /** Transforms of `io.confluent.connect.transforms`, as their documentation describes them. */
-import { DataError } from '../../../data/serde/model/data-error.ts'
-import { toTimeMs } from '../../../data/serde/model/java-text.ts'
-import { cacheBySchema, type Data, type Schema } from '../../../data/serde/model/schema.ts'
+import { cacheBySchema, type Data, DataError, type Schema, toTimeMs } from '../../../data/serde/index.ts'
 import { type ConnectRecord, type TransformPlugin } from '../plugin.ts'
 import { compileFilterCondition } from './filter-condition.ts'
 import { createTimeRouter } from './record-transforms.ts'

@@ -1,9 +1,9 @@
 /** The transforms that add, remove, rename and move fields. */
 
-import { DataError } from '../../../data/serde/model/data-error.ts'
 import {
   cacheBySchema,
   type Data,
+  DataError,
   type Field,
   isMap,
   LOGICAL_NAMES,
@@ -12,7 +12,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../data/serde/model/schema.ts'
+} from '../../../data/serde/index.ts'
 import { ConfigError } from '../errors.ts'
 import type { ConnectRecord, TransformPlugin } from '../plugin.ts'
 import type { Settings } from '../settings.ts'

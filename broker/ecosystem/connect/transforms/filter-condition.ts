@@ -1,7 +1,6 @@
 /** The JSONPath conditions of Confluent's Filter: `$.PATH[?(CONDITION)]`, with comparisons, `=~`, `in`, `&&`, `||` and `!`. */
 
-import { isArray, isMap, Struct, type Value } from '../../../data/serde/model/schema.ts'
-import { Decimal } from '../../../data/serde/values/decimal.ts'
+import { Decimal, isArray, isMap, Struct, type Value } from '../../../data/serde/index.ts'
 import { UnsupportedError } from '../errors.ts'
 import { type Settings } from '../settings.ts'
 import { readField, TAKE_DEFAULT } from './transform-parts.ts'

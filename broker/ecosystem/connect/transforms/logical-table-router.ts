@@ -1,13 +1,13 @@
 /** Debezium's ByLogicalTableRouter: sends the changes of several tables, such as shards, to one topic. */
-import { BoundedCache } from '../../../base/bounded-cache.ts'
+import { BoundedCache } from '../../../base/index.ts'
 import {
   cacheBySchema,
   type Data,
+  type JavaRegex,
   STRING_SCHEMA,
   Struct,
   type StructSchema,
-} from '../../../data/serde/model/schema.ts'
-import { type JavaRegex } from '../../../data/serde/values/java-regex.ts'
+} from '../../../data/serde/index.ts'
 import { ConfigError } from '../errors.ts'
 import { type TransformPlugin } from '../plugin.ts'
 import { withoutEffect } from '../settings.ts'

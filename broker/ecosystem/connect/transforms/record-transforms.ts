@@ -1,8 +1,13 @@
 /** The transforms of topics and headers, the filter, and the predicates. */
 
-import { DataError } from '../../../data/serde/model/data-error.ts'
-import { cacheBySchema, STRING_SCHEMA, Struct, type StructSchema } from '../../../data/serde/model/schema.ts'
-import { type JavaRegex } from '../../../data/serde/values/java-regex.ts'
+import {
+  cacheBySchema,
+  DataError,
+  type JavaRegex,
+  STRING_SCHEMA,
+  Struct,
+  type StructSchema,
+} from '../../../data/serde/index.ts'
 import { ConfigError } from '../errors.ts'
 import type { ConnectRecord, Plugin, PredicatePlugin, TransformPlugin } from '../plugin.ts'
 import { type Settings } from '../settings.ts'

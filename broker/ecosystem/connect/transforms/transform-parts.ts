@@ -1,8 +1,8 @@
 /** What the transforms share. They follow the classes in `org.apache.kafka.connect.transforms`. */
 
-import { DataError } from '../../../data/serde/model/data-error.ts'
 import {
   type Data,
+  DataError,
   type Field,
   findField,
   isMap,
@@ -10,7 +10,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../data/serde/model/schema.ts'
+} from '../../../data/serde/index.ts'
 import { ConfigError } from '../errors.ts'
 import type { ConnectRecord, NoteChange, TransformPlugin } from '../plugin.ts'
 import type { SettingDefinition, Settings } from '../settings.ts'

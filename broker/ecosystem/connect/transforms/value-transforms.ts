@@ -1,26 +1,27 @@
 /** The transforms that change the values of fields: Cast, MaskField and TimestampConverter. */
 
-import { type Int64, toInt64 } from '../../../base/int64.ts'
-import { DAY_MS } from '../../../base/units.ts'
-import { CONNECT_TIME_TYPES } from '../../../data/serde/model/connect-types.ts'
-import { DataError } from '../../../data/serde/model/data-error.ts'
-import { formatJavaFloat, formatJavaText, toTimeMs } from '../../../data/serde/model/java-text.ts'
-import { parseInteger } from '../../../data/serde/model/read-json.ts'
+import { DAY_MS, type Int64, toInt64 } from '../../../base/index.ts'
+import { quoteValue, setQuotedField } from '../../../data/index.ts'
 import {
+  CONNECT_TIME_TYPES,
   cacheBySchema,
   type Data,
+  DataError,
+  Decimal,
+  formatJavaFloat,
+  formatJavaText,
   isArray,
   isMap,
   LOGICAL_NAMES,
   type PrimitiveType,
+  parseInteger,
   type Schema,
   Struct,
   type StructSchema,
+  toDate,
+  toTimeMs,
   type Value,
-} from '../../../data/serde/model/schema.ts'
-import { toDate } from '../../../data/serde/values/calendar.ts'
-import { Decimal } from '../../../data/serde/values/decimal.ts'
-import { quoteValue, setQuotedField } from '../../../data/text/quoted-text.ts'
+} from '../../../data/serde/index.ts'
 import { JAVA_DIFFERENCES } from '../checks/java-differences.ts'
 import { ConfigError } from '../errors.ts'
 import type { NoteChange, TransformPlugin } from '../plugin.ts'

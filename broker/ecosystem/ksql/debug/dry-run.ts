@@ -4,9 +4,8 @@
  */
 
 import pLimit from 'p-limit'
-import { collectInSlices } from '../../../base/background-work.ts'
-import { MIB } from '../../../base/units.ts'
-import { type PlainCaveat } from '../../../model/caveat.ts'
+import { collectInSlices, MIB } from '../../../base/index.ts'
+import type { PlainCaveat } from '../../../model/index.ts'
 import type { InputRecord } from '../../streams/index.ts'
 import { readDefaultTimeLimits } from '../../streams/index.ts'
 import type { KsqlServer } from '../server/ksql-server.ts'

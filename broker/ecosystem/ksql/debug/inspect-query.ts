@@ -1,7 +1,7 @@
 /** Describes a persistent query for its page. */
 
-import { partitionForKey } from '../../../client/library.ts'
-import { type PlainCaveat } from '../../../model/caveat.ts'
+import { partitionForKey } from '../../../client/index.ts'
+import type { PlainCaveat } from '../../../model/index.ts'
 import { fromLatin1, readKey, toId } from '../../streams/index.ts'
 import type { PersistentQuery } from '../engine/index.ts'
 import { toCaveats } from '../server/editor-events.ts'

@@ -1,5 +1,5 @@
 /** Translates what the streams library reports about a plan into stages and named values. */
-import { unreachable } from '../../../base/assert.ts'
+import { unreachable } from '../../../base/index.ts'
 import type { DropHook, RecordOrigin, StepMetrics, StorePartition, Topology } from '../../streams/index.ts'
 import type { Outline } from '../plan/outline.ts'
 import { type RawRecord, type RecordView, RecordViewer } from './record-view.ts'

@@ -1,8 +1,6 @@
 /** Reads the input of a dry run with a consumer that has no group. The size of the topics does not matter. */
-import { clampInt64 } from '../../../base/int64.ts'
-import { MIB } from '../../../base/units.ts'
-import type { KafkaClient } from '../../../client/library.ts'
-import { planRanges, type RangeStart } from '../../../client/records/plan-ranges.ts'
+import { clampInt64, MIB } from '../../../base/index.ts'
+import { type KafkaClient, planRanges, type RangeStart } from '../../../client/index.ts'
 import type { InputRecord, RecordOrigin } from '../../streams/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 

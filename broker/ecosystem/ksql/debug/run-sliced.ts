@@ -1,5 +1,4 @@
-import { collectInSlices } from '../../../base/background-work.ts'
-import type { Clock } from '../../../base/clock.ts'
+import { type Clock, collectInSlices } from '../../../base/index.ts'
 
 /** Runs a generator in slices, so that the queries of this thread go on, and resolves with its return value. */
 export async function runSliced<Result>(

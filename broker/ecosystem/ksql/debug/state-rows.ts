@@ -1,7 +1,7 @@
 /** Reads the stores of a running query or of a dry run. Scans are generators, which the caller runs in slices. */
 
-import { MIB } from '../../../base/units.ts'
-import { type PlainCaveat } from '../../../model/caveat.ts'
+import { MIB } from '../../../base/index.ts'
+import type { PlainCaveat } from '../../../model/index.ts'
 import { fromLatin1, readKey, type StorePartition, toId, windowOf } from '../../streams/index.ts'
 import { type Key, rowOfKey } from '../plan/row-serdes.ts'
 import { KsqlError } from '../types/ksql-error.ts'

@@ -1,7 +1,7 @@
 /** Writes a dry run as a script for `loupe ksql test`. The assertions are what the script's own input produces. */
 
-import { type Clock, delay } from '../../../base/clock.ts'
-import { type PlainCaveat } from '../../../model/caveat.ts'
+import { type Clock, delay } from '../../../base/index.ts'
+import type { PlainCaveat } from '../../../model/index.ts'
 import { isCatalogStatement, KsqlEngine, MemoryCluster } from '../engine/index.ts'
 import { runTestScript } from '../engine/run-test-script.ts'
 import { parseStatement } from '../language/parse-statement.ts'

@@ -1,5 +1,5 @@
 /** The ASSERT statements of a test script. */
-import { describeError } from '../../../base/logger.ts'
+import { describeError } from '../../../base/index.ts'
 import type { AssertSource, AssertValues, Statement, StatementOf } from '../language/ast.ts'
 import { quoteName } from '../language/suggest-name.ts'
 import { columnsOf, readableColumnsOf, type SourceColumn } from '../plan/data-source.ts'

@@ -1,5 +1,5 @@
 /** The streams, tables, types and persistent queries. Only `apply` changes them. */
-import { assertNever } from '../../../base/assert.ts'
+import { assertNever } from '../../../base/index.ts'
 import type { Name } from '../language/ast.ts'
 import { quoteName, suggestName } from '../language/suggest-name.ts'
 import type { DataSource } from '../plan/data-source.ts'

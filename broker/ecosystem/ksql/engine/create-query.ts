@@ -1,5 +1,5 @@
 /** CREATE … AS SELECT and INSERT INTO … SELECT, which start a persistent query. */
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import { createSchema, FORMATS, inferColumns } from '../formats/formats.ts'
 import type { CreateAsSelect, InsertSelect, Query } from '../language/ast.ts'
 import { parseStatement } from '../language/parse-statement.ts'

@@ -1,8 +1,12 @@
 /** Recognises the topic of a captured database table by its newest records, and finds the table's columns in their schemas. */
-import { VARIABLE_DECIMAL_NAME } from '../../../data/serde/model/connect-types.ts'
-import { type Data, isMap, Struct } from '../../../data/serde/model/schema.ts'
-import { writeReadableJson } from '../../../data/serde/model/write-json.ts'
-import { readSchemaFrame } from '../../../protocol/schema-frame.ts'
+import {
+  type Data,
+  isMap,
+  Struct,
+  VARIABLE_DECIMAL_NAME,
+  writeReadableJson,
+} from '../../../data/serde/index.ts'
+import { readSchemaFrame } from '../../../protocol/index.ts'
 import { DELETED_FIELD, isChangeEvent, readMember } from '../formats/change-events.ts'
 import { hasFineTime, toDatabaseType } from '../formats/connect-data.ts'
 import { createConnectDecoder } from '../formats/connect-decoder.ts'

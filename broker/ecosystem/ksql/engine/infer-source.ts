@@ -1,17 +1,17 @@
 /** Finds the formats and the columns of a topic, from its newest records or its schemas. */
 
-import { listJsonProperties, parseJsonNode } from '../../../data/json/json-node.ts'
-import { isEnvelope } from '../../../data/paths/is-envelope.ts'
+import { isEnvelope, listJsonProperties, parseJsonNode } from '../../../data/index.ts'
 import {
   inferShape,
+  isJson,
   Kind,
+  MAX_DECIMAL_DIGITS,
   NUMBER_KINDS,
   numberTypeOf,
+  readText,
   type Shape,
-} from '../../../data/serde/json-text/shape.ts'
-import { isJson, readText } from '../../../data/serde/text-decoder.ts'
-import { MAX_DECIMAL_DIGITS } from '../../../data/serde/values/decimal.ts'
-import { readSchemaFrame } from '../../../protocol/schema-frame.ts'
+} from '../../../data/serde/index.ts'
+import { readSchemaFrame } from '../../../protocol/index.ts'
 import type { FormatName } from '../formats/format.ts'
 import { inferColumns } from '../formats/formats.ts'
 import { quoteName, quoteText } from '../language/suggest-name.ts'

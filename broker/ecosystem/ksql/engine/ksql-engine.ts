@@ -3,7 +3,7 @@
  * created, and its command is stored before the catalog changes. Statements that change the catalog run one at a time.
  */
 import pLimit from 'p-limit'
-import { assertNever } from '../../../base/assert.ts'
+import { assertNever } from '../../../base/index.ts'
 import { BUILT_IN_FUNCTIONS } from '../functions/function-registry.ts'
 import type {
   CreateAsSelect,

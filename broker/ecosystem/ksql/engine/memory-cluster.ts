@@ -1,5 +1,5 @@
 /** An environment without a cluster: topics and schemas in memory, and a TestDriver for each query. The clock stands at 0. */
-import type { SchemaText } from '../../../data/serde/schema-codec.ts'
+import type { SchemaText } from '../../../data/serde/index.ts'
 import {
   type Header,
   type OutputRecord,

@@ -1,5 +1,5 @@
 /** Runs scripts with ASSERT in memory. A comment `--@test: NAME` starts a test, which gets an empty catalog. */
-import { positionAt } from '../../../data/json/json-node.ts'
+import { positionAt } from '../../../data/index.ts'
 import type { FunctionRegistry } from '../functions/function-types.ts'
 import type { Span, Statement } from '../language/ast.ts'
 import { parseStatement } from '../language/parse-statement.ts'

@@ -1,5 +1,5 @@
 /** The errors of a CREATE whose columns or formats do not fit its topic. Their advice comes from the topic's records, so that it works. */
-import { readSchemaFrame } from '../../../protocol/schema-frame.ts'
+import { readSchemaFrame } from '../../../protocol/index.ts'
 import type { DataSource, Part } from '../plan/data-source.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { adviseCapturedStatement } from './captured-source.ts'

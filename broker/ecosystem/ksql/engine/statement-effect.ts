@@ -1,5 +1,5 @@
 /** What the check of a statement needs, and what it decides. A check changes nothing. */
-import type { SchemaText } from '../../../data/serde/schema-codec.ts'
+import type { SchemaText } from '../../../data/serde/index.ts'
 import type { PlanContext } from '../plan/plan-context.ts'
 import type { CatalogReader } from './catalog.ts'
 import type { CatalogChange } from './command.ts'

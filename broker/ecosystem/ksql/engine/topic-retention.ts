@@ -1,5 +1,5 @@
 /** Reads the retention time from the configs of a topic or a broker. */
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/units.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/index.ts'
 
 /** Kafka's default for `log.retention.hours`. */
 export const DEFAULT_RETENTION_MS = 7 * DAY_MS

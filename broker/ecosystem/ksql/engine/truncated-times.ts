@@ -2,7 +2,7 @@
  * A Protobuf time has nanoseconds, but it is inferred as TIMESTAMP or TIME, which have milliseconds. That is enough to filter,
  * window or show records, so only a query that would write such a time to a topic is refused.
  */
-import { observeLosses } from '../../../data/serde/model/read-losses.ts'
+import { observeLosses } from '../../../data/serde/index.ts'
 import { createConnectDecoder } from '../formats/connect-decoder.ts'
 import type { ColumnReference, Expression } from '../language/ast.ts'
 import { childrenOf, findNodes } from '../language/expression-tree.ts'

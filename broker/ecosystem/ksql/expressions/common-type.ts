@@ -1,5 +1,5 @@
 /** Finds the one type of the items of a list. Numbers widen, structs merge, and a literal takes the type before it. */
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+import { quoteValue } from '../../../data/index.ts'
 import { widenNumbers } from '../types/cast.ts'
 import { parseDecimal, typeOfDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'

@@ -1,5 +1,5 @@
 /** The parts from which the compiler builds an expression. */
-import { describeError } from '../../../base/logger.ts'
+import { describeError } from '../../../base/index.ts'
 import type { Expression } from '../language/ast.ts'
 import { findCast, keepValue } from '../types/cast.ts'
 import { KsqlError, type Span } from '../types/ksql-error.ts'

@@ -1,6 +1,6 @@
 /** Finds how a topic spells its fields. Streaming SQL ignores their letter case, and Flink does not. */
-import { type JsonNode, parseJsonNode } from '../../../data/json/json-node.ts'
-import { isJson, readText } from '../../../data/serde/text-decoder.ts'
+import { type JsonNode, parseJsonNode } from '../../../data/index.ts'
+import { isJson, readText } from '../../../data/serde/index.ts'
 import { tokenize } from '../language/tokens.ts'
 import type { SqlField, SqlType } from '../types/sql-type.ts'
 

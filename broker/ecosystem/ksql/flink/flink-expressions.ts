@@ -1,5 +1,5 @@
 /** Writes expressions in Flink SQL, with the meaning that they have in streaming SQL. */
-import { assertNever } from '../../../base/assert.ts'
+import { assertNever } from '../../../base/index.ts'
 import { compileExpression } from '../expressions/compile-expression.ts'
 import type { Scope } from '../expressions/scope.ts'
 import { BUILT_IN_FUNCTIONS } from '../functions/function-registry.ts'

@@ -1,6 +1,6 @@
 /** Describes a stream or table as a Flink table on the same bytes. */
 
-import { MINUTE_MS } from '../../../base/units.ts'
+import { MINUTE_MS } from '../../../base/index.ts'
 import type { Span } from '../language/ast.ts'
 import { quoteName, quoteText } from '../language/suggest-name.ts'
 import { columnsOf, type DataSource, type Part } from '../plan/data-source.ts'

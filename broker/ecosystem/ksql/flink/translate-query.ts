@@ -1,5 +1,5 @@
 /** Writes the whole Flink script for a query: its settings, its tables, and its SELECT or INSERT. */
-import { SECOND_MS } from '../../../base/units.ts'
+import { SECOND_MS } from '../../../base/index.ts'
 import type { Span } from '../language/ast.ts'
 import { quoteText } from '../language/suggest-name.ts'
 import { type DataSource, type Part, type SourceColumn } from '../plan/data-source.ts'

@@ -1,11 +1,15 @@
 /** Writes SQL values by an Avro schema, which may come from another program. */
-import type { Int64 } from '../../../base/int64.ts'
-import { parseJsonNode } from '../../../data/json/json-node.ts'
-import type { AvroType, RecordField } from '../../../data/serde/avro/avro-type.ts'
-import type { AvroWriter } from '../../../data/serde/avro/avro-writer.ts'
-import { encodeAvro, encodeDefault } from '../../../data/serde/avro/encode-avro.ts'
-import { writeBlock } from '../../../data/serde/model/avro-format.ts'
-import { Decimal } from '../../../data/serde/values/decimal.ts'
+import type { Int64 } from '../../../base/index.ts'
+import { parseJsonNode } from '../../../data/index.ts'
+import {
+  type AvroType,
+  type AvroWriter,
+  Decimal,
+  encodeAvro,
+  encodeDefault,
+  type RecordField,
+  writeBlock,
+} from '../../../data/serde/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type SqlField, type SqlType, type SqlValue } from '../types/sql-type.ts'
 import { isTimeKind } from '../types/time-text.ts'

@@ -1,5 +1,5 @@
 /** Finds the declared columns in the rows of a captured table, whose schema can change while a query runs. */
-import { type Schema, type StructSchema, type Value } from '../../../data/serde/model/schema.ts'
+import type { Schema, StructSchema, Value } from '../../../data/serde/index.ts'
 import { quoteName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type Row, type SqlField, type SqlValue } from '../types/sql-type.ts'

@@ -7,7 +7,7 @@ import {
   NULL_DATA,
   Struct,
   type StructSchema,
-} from '../../../data/serde/model/schema.ts'
+} from '../../../data/serde/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { withKsqlErrors } from '../types/with-ksql-errors.ts'
 import { type ColumnRules, compileColumns } from './captured-columns.ts'

@@ -1,22 +1,25 @@
 /** Maps between SQL and Connect's data model, in which `broker/data/serde` reads the registry's formats. */
 
-import { type Int64 } from '../../../base/int64.ts'
-import { formatTime, type TimeType } from '../../../data/serde/avro/logical-time.ts'
-import { TIME_TYPES } from '../../../data/serde/avro/logical-type.ts'
-import { CONNECT_TIME_TYPES, VARIABLE_DECIMAL_NAME } from '../../../data/serde/model/connect-types.ts'
-import { formatJavaText } from '../../../data/serde/model/java-text.ts'
+import type { Int64 } from '../../../base/index.ts'
+import { quoteValue } from '../../../data/index.ts'
 import {
+  CONNECT_TIME_TYPES,
+  Decimal,
+  formatJavaText,
+  formatTime,
   isArray,
   isMap,
   isUint64,
   LOGICAL_NAMES,
+  type Rounding,
   type Schema,
   Struct,
+  TIME_TYPES,
+  type TimeType,
   toUnsigned,
+  VARIABLE_DECIMAL_NAME,
   type Value,
-} from '../../../data/serde/model/schema.ts'
-import { Decimal, type Rounding } from '../../../data/serde/values/decimal.ts'
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+} from '../../../data/serde/index.ts'
 import { findCast } from '../types/cast.ts'
 import { fitDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'

@@ -1,12 +1,16 @@
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import { createAvroReader } from '../../../data/serde/model/avro-reader.ts'
-import { createEnvelopeReader, parseJsonBytes } from '../../../data/serde/model/json-envelope.ts'
-import { jsonSchemaFormat } from '../../../data/serde/model/json-schema-format.ts'
-import { createProtobufReader } from '../../../data/serde/model/protobuf-reader.ts'
-import { readJsonValue, readSchemalessJson } from '../../../data/serde/model/read-json.ts'
-import type { Data } from '../../../data/serde/model/schema.ts'
-import type { SchemaText } from '../../../data/serde/schema-codec.ts'
-import { readSchemaFrame, type SchemaIdOrGuid } from '../../../protocol/schema-frame.ts'
+import { BoundedCache } from '../../../base/index.ts'
+import {
+  createAvroReader,
+  createEnvelopeReader,
+  createProtobufReader,
+  type Data,
+  jsonSchemaFormat,
+  parseJsonBytes,
+  readJsonValue,
+  readSchemalessJson,
+  type SchemaText,
+} from '../../../data/serde/index.ts'
+import { readSchemaFrame, type SchemaIdOrGuid } from '../../../protocol/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { ReaderOptions } from './format.ts'
 

@@ -1,7 +1,7 @@
 /** The format DELIMITED: one line of CSV. An empty field is null. */
 
-import { DAY_MS } from '../../../base/units.ts'
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+import { DAY_MS } from '../../../base/index.ts'
+import { quoteValue } from '../../../data/index.ts'
 import { fitDecimal, parseDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { SqlType, SqlValue } from '../types/sql-type.ts'

@@ -6,8 +6,8 @@
  * - `createRowReader(spec, readerOptions)`, and `createRowWriter(spec, registeredSchema?)`, which writes by the given schema.
  * - `createSchema(spec)` returns the `SchemaText` to register, and `inferColumns(schemaText, spec)` the columns of one.
  */
-import type { SchemaText } from '../../../data/serde/schema-codec.ts'
-import type { SchemaIdOrGuid } from '../../../protocol/schema-frame.ts'
+import type { SchemaText } from '../../../data/serde/index.ts'
+import type { SchemaIdOrGuid } from '../../../protocol/index.ts'
 import type { Row, SqlField } from '../types/sql-type.ts'
 
 /** The formats of keys and values. */

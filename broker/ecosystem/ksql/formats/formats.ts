@@ -1,23 +1,27 @@
 /** The entry points of all formats. Every function, and every reader and writer, throws only KsqlError. */
 
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import { parseAvroSchema } from '../../../data/serde/avro/avro-codec.ts'
-import { AvroWriter } from '../../../data/serde/avro/avro-writer.ts'
-import { createAvroText } from '../../../data/serde/model/avro-format.ts'
-import { compileAvroSchema, createAvroReader } from '../../../data/serde/model/avro-reader.ts'
-import { wrapInEnvelope } from '../../../data/serde/model/json-envelope.ts'
-import { jsonSchemaFormat, parseJsonSchema } from '../../../data/serde/model/json-schema-format.ts'
-import { createProtobufReader } from '../../../data/serde/model/protobuf-reader.ts'
-import { createProtoText } from '../../../data/serde/model/protobuf-text.ts'
-import { cacheBySchema, type Data, type Schema } from '../../../data/serde/model/schema.ts'
+import { BoundedCache } from '../../../base/index.ts'
 import {
+  AvroWriter,
+  cacheBySchema,
+  compileAvroSchema,
+  createAvroReader,
+  createAvroText,
   createJsonWriter as createConnectWriter,
+  createProtobufReader,
+  createProtoText,
+  type Data,
+  encodeMessageIndexes,
+  jsonSchemaFormat,
+  parseAvroSchema,
+  parseJsonSchema,
+  type Schema,
+  type SchemaText,
+  type SchemaType,
+  wrapInEnvelope,
   writeReadableJson,
-} from '../../../data/serde/model/write-json.ts'
-import { encodeMessageIndexes } from '../../../data/serde/protobuf/message-indexes.ts'
-import type { SchemaText } from '../../../data/serde/schema-codec.ts'
-import type { SchemaType } from '../../../data/serde/schema-source.ts'
-import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../protocol/schema-frame.ts'
+} from '../../../data/serde/index.ts'
+import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../protocol/index.ts'
 import { isOrdered } from '../types/compare-values.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import {

@@ -1,13 +1,13 @@
-import { MAX_JSON_DEPTH } from '../../../data/json/json-node.ts'
+import { MAX_JSON_DEPTH } from '../../../data/index.ts'
 import {
   CODES,
   findStringEnd,
   findValueEnd,
   INVALID,
   type JsonBytes,
+  readUtf8,
   skipWhitespace,
-} from '../../../data/serde/json-text/json-bytes.ts'
-import { readUtf8 } from '../../../data/serde/values/utf8-text.ts'
+} from '../../../data/serde/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
 /** Reads JSON straight from bytes, so that unused values cost little and no number is rounded. Methods throw KsqlError. */

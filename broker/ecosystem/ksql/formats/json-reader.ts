@@ -1,7 +1,5 @@
 /** Reads JSON as SQL values. A field matches its column exactly, or else in upper case. */
-import { compactJson } from '../../../data/serde/json-text/exact-json.ts'
-import { CODES } from '../../../data/serde/json-text/json-bytes.ts'
-import { shiftDecimal } from '../../../data/serde/values/decimal.ts'
+import { CODES, compactJson, shiftDecimal } from '../../../data/serde/index.ts'
 import { parseDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { Row, SqlField, SqlType, SqlValue } from '../types/sql-type.ts'

@@ -1,4 +1,4 @@
-import { quote, writeFloat } from '../../../data/serde/model/write-json.ts'
+import { quote, writeFloat } from '../../../data/serde/index.ts'
 import type { SqlType, SqlValue } from '../types/sql-type.ts'
 import { isTimeKind } from '../types/time-text.ts'
 import { type Entries, type List, untyped } from '../types/value-parts.ts'

@@ -1,12 +1,14 @@
 /** Writes rows as Protobuf. Without a nullable representation, null is written as the default. */
 import protobuf from 'protobufjs'
-import { fieldsOf } from '../../../base/objects.ts'
-import { toObject } from '../../../data/serde/model/protobuf-format.ts'
-import { compileMessage } from '../../../data/serde/model/protobuf-reader.ts'
-import type { Schema } from '../../../data/serde/model/schema.ts'
-import { allMessages } from '../../../data/serde/protobuf/message-indexes.ts'
-import { parseProtoFile } from '../../../data/serde/protobuf/parse-protobuf.ts'
-import type { SchemaText } from '../../../data/serde/schema-codec.ts'
+import { fieldsOf } from '../../../base/index.ts'
+import {
+  allMessages,
+  compileMessage,
+  parseProtoFile,
+  type Schema,
+  type SchemaText,
+  toObject,
+} from '../../../data/serde/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { type Row, type SqlField, structOf } from '../types/sql-type.ts'
 import { createValueWriter } from './connect-data.ts'

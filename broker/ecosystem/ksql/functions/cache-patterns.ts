@@ -1,4 +1,4 @@
-import { BoundedCache } from '../../../base/bounded-cache.ts'
+import { BoundedCache } from '../../../base/index.ts'
 
 const MAX_CACHED_PATTERNS = 100
 

@@ -1,6 +1,6 @@
 /** Common functions of PostgreSQL and MySQL that ksqlDB lacks. Only queries on captured tables have them. Times are in UTC. */
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import { toDate, toEpochDay } from '../../../data/serde/values/calendar.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../base/index.ts'
+import { toDate, toEpochDay } from '../../../data/serde/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { defineScalars, type ScalarVariant, strict } from './define.ts'
 import { BUILT_IN_FUNCTIONS } from './function-registry.ts'

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { describeError } from '../../../base/logger.ts'
+import { describeError } from '../../../base/index.ts'
 import { type FunctionFile, type LoadedFunctions, loadUserFunctions } from './user-functions.ts'
 
 const MAX_FUNCTION_FILES = 100

@@ -1,8 +1,7 @@
 /** The functions for JSON text. Numbers keep their digits. */
 
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../data/json/json-node.ts'
-import { compactJson } from '../../../data/serde/json-text/exact-json.ts'
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode, quoteValue } from '../../../data/index.ts'
+import { compactJson } from '../../../data/serde/index.ts'
 import { JsonCursor } from '../formats/json-cursor.ts'
 import { createJsonWriter } from '../formats/json-writer.ts'
 import { KsqlError } from '../types/ksql-error.ts'

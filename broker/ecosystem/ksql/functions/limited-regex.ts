@@ -1,5 +1,5 @@
-import { describeError } from '../../../base/logger.ts'
-import { JavaRegex } from '../../../data/serde/values/java-regex.ts'
+import { describeError } from '../../../base/index.ts'
+import { JavaRegex } from '../../../data/serde/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { createLimitedRunner } from './limited-runner.ts'
 

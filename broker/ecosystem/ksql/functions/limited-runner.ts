@@ -1,4 +1,4 @@
-import { limitCalls } from '../../../system/threads/time-limit.ts'
+import { limitCalls } from '../../../system/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
 /** How long one call of a pattern or user function may take. */

@@ -1,8 +1,8 @@
 /** The functions for numbers. */
 
-import type { Int64 } from '../../../base/int64.ts'
-import { decimalToDouble, type Rounding, shiftDecimal } from '../../../data/serde/values/decimal.ts'
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+import type { Int64 } from '../../../base/index.ts'
+import { quoteValue } from '../../../data/index.ts'
+import { decimalToDouble, type Rounding, shiftDecimal } from '../../../data/serde/index.ts'
 import { doubleToBigint } from '../types/cast.ts'
 import { compareValues, isOrdered } from '../types/compare-values.ts'
 import { digitsOf, parseDecimal } from '../types/decimal.ts'

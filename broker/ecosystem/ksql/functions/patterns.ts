@@ -1,7 +1,7 @@
 /** The functions for regular expressions and URLs. */
 
-import { type JavaRegex } from '../../../data/serde/values/java-regex.ts'
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+import { quoteValue } from '../../../data/index.ts'
+import type { JavaRegex } from '../../../data/serde/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { SqlValue } from '../types/sql-type.ts'
 import { cachePatterns } from './cache-patterns.ts'

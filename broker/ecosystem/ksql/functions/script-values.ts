@@ -1,7 +1,7 @@
 /** Values as user functions see them. They get copies, so they cannot change a row or a state. */
 
-import { fieldsOf } from '../../../base/objects.ts'
-import { formatDecimal } from '../../../data/serde/values/decimal.ts'
+import { fieldsOf } from '../../../base/index.ts'
+import { formatDecimal } from '../../../data/serde/index.ts'
 import { fitDecimal, parseDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type SqlType, type SqlValue } from '../types/sql-type.ts'

@@ -1,11 +1,8 @@
 /** The functions for dates and times. Without a zone they use UTC, so that a query gives the same result on every machine. */
 
-import type { Int64 } from '../../../base/int64.ts'
-import { DAY_MS } from '../../../base/units.ts'
-import { toTimeOfDay } from '../../../data/serde/values/calendar.ts'
-import { compileTimePattern } from '../../../data/serde/values/time-pattern.ts'
-import { findTimeZone, UTC } from '../../../data/serde/values/time-zone.ts'
-import { toInstantMs } from '../../../data/time/zone-offset.ts'
+import { DAY_MS, type Int64 } from '../../../base/index.ts'
+import { toInstantMs } from '../../../data/index.ts'
+import { compileTimePattern, findTimeZone, toTimeOfDay, UTC } from '../../../data/serde/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { cachePatterns } from './cache-patterns.ts'
 import { defineScalars, strict } from './define.ts'

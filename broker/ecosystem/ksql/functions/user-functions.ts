@@ -4,8 +4,8 @@
  */
 
 import vm from 'node:vm'
-import { fieldsOf } from '../../../base/objects.ts'
-import { quoteForeign } from '../../../data/text/quoted-text.ts'
+import { fieldsOf } from '../../../base/index.ts'
+import { quoteForeign } from '../../../data/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { containsType, type SqlType, type SqlValue } from '../types/sql-type.ts'
 import { BUILT_IN_FUNCTIONS } from './function-registry.ts'

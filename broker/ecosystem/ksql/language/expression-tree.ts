@@ -1,5 +1,5 @@
 /** Walks and rewrites expressions. */
-import { assertNever } from '../../../base/assert.ts'
+import { assertNever } from '../../../base/index.ts'
 import type { Expression } from './ast.ts'
 
 /** Returns a copy of an expression whose direct children were replaced, from left to right. */

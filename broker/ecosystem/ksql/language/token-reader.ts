@@ -1,5 +1,5 @@
 /** The parser's position in the tokens. It remembers what the parser tried at this position, for the message of a syntax error. */
-import { positionAt } from '../../../data/json/json-node.ts'
+import { positionAt } from '../../../data/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { Name, Span } from './ast.ts'
 import { hintAtSyntax } from './dialect-hints.ts'

@@ -2,7 +2,7 @@
  * The rules that a query takes from the database of its sources. MySQL and MariaDB ignore letter case and accents by default,
  * and a change event does not say whether its column does.
  */
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+import { quoteValue } from '../../../data/index.ts'
 import type { KStream, Serde } from '../../streams/index.ts'
 import { createDatabaseFunctions } from '../functions/database-functions.ts'
 import { foldText, identityOf } from '../types/compare-values.ts'

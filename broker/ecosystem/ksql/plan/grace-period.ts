@@ -1,6 +1,5 @@
 /** The default grace period. A snapshot is in the order of its table, so its records can be late by any time. */
-import { assert } from '../../../base/assert.ts'
-import { DAY_MS } from '../../../base/units.ts'
+import { assert, DAY_MS } from '../../../base/index.ts'
 import { parseStatement } from '../language/parse-statement.ts'
 import type { AnalyzedQuery } from './analyze-query.ts'
 import { captureOf } from './data-source.ts'

@@ -1,5 +1,5 @@
 /** Plans GROUP BY and WINDOW. The store keeps one array for each group, with the state of each aggregate function. */
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import type {
   GroupedStream,
   KTable,

@@ -1,5 +1,5 @@
 /** Joins the sources of a query, from left to right. */
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import type { JoinWindow, KStream, KTable, RecordContext, Serde } from '../../streams/index.ts'
 import type { FormatSpec } from '../formats/format.ts'
 import type { Expression, JoinWindow as WithinClause } from '../language/ast.ts'

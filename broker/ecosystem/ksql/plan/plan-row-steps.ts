@@ -1,5 +1,5 @@
 /** The steps without state: WHERE and HAVING, PARTITION BY, and table functions. */
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import { compileTableFunction } from '../expressions/compile-row-function.ts'
 import type { Expression, FunctionCall, Span } from '../language/ast.ts'
 import { findNodes } from '../language/expression-tree.ts'

@@ -1,7 +1,6 @@
 /** Reads a source's topic into rows. */
 
-import { STRING_SCHEMA } from '../../../data/serde/model/schema.ts'
-import { isPlaceholder } from '../../../data/serde/model/unavailable-values.ts'
+import { isPlaceholder, STRING_SCHEMA } from '../../../data/serde/index.ts'
 import type { KStream, KTable, RecordContext, Serde, StreamsBuilder } from '../../streams/index.ts'
 import { quoteName } from '../language/suggest-name.ts'
 import { areEqual, foldText } from '../types/compare-values.ts'

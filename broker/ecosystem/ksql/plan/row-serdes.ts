@@ -1,8 +1,7 @@
 /** Connects the formats to the serdes of the streams library. */
-import { assert } from '../../../base/assert.ts'
-import { describeError } from '../../../base/logger.ts'
-import { findRuleRefusal, loadConditions } from '../../../client/registry/write-rules.ts'
-import { readSchemaFrame } from '../../../protocol/schema-frame.ts'
+import { assert, describeError } from '../../../base/index.ts'
+import { findRuleRefusal, loadConditions } from '../../../client/index.ts'
+import { readSchemaFrame } from '../../../protocol/index.ts'
 import { type Serde, serdes, type Windowed } from '../../streams/index.ts'
 import { CHANGED_COLUMN_SETTING, ROUND_SETTING } from '../formats/captured-columns.ts'
 import { createChangeReader } from '../formats/change-events.ts'

@@ -1,6 +1,6 @@
 /** The engine's view of the schema registry. */
-import type { SchemaText } from '../../../data/serde/schema-codec.ts'
-import { readSchemaFrame, type SchemaIdOrGuid } from '../../../protocol/schema-frame.ts'
+import type { SchemaText } from '../../../data/serde/index.ts'
+import { readSchemaFrame, type SchemaIdOrGuid } from '../../../protocol/index.ts'
 import type { RegisteredSchema } from '../formats/format.ts'
 
 /** The calls that the engine makes. They reject if the registry cannot be reached. */

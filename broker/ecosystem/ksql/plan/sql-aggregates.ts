@@ -1,5 +1,5 @@
 /** SUM and AVG as a database computes them: in a type with room for the total, exactly, and as NULL without a value. */
-import { MAX_DECIMAL_DIGITS } from '../../../data/serde/values/decimal.ts'
+import { MAX_DECIMAL_DIGITS } from '../../../data/serde/index.ts'
 import { compileAggregate } from '../expressions/compile-row-function.ts'
 import type { CompiledAggregate } from '../expressions/scope.ts'
 import type { FunctionCall } from '../language/ast.ts'

@@ -1,5 +1,5 @@
 /** Runs a statement other than SELECT and PRINT. */
-import { waitUntilSolved } from '../../../base/wait-until.ts'
+import { waitUntilSolved } from '../../../base/index.ts'
 import { type Command, isCatalogStatement } from '../engine/index.ts'
 import type { StatementOf } from '../language/ast.ts'
 import { suggestName } from '../language/suggest-name.ts'

@@ -1,6 +1,6 @@
 /** The topics of a cluster, as the engine and the server use them. */
-import { describeError } from '../../../base/logger.ts'
-import type { KafkaClient, Producer } from '../../../client/library.ts'
+import { describeError } from '../../../base/index.ts'
+import type { KafkaClient, Producer } from '../../../client/index.ts'
 import type { InsertedRecord, NewTopic, TopicFacts } from '../engine/index.ts'
 import { brokerRetentionMsOf, topicRetentionMsOf } from '../engine/topic-retention.ts'
 import { KsqlError } from '../types/ksql-error.ts'

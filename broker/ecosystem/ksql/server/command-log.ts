@@ -1,5 +1,5 @@
 /** The topic with the statements that built the catalog. It has Loupe's own name and format, so that ksqlDB never reads it. */
-import type { CompactedTopicReader, KafkaClient } from '../../../client/library.ts'
+import type { CompactedTopicReader, KafkaClient } from '../../../client/index.ts'
 import type { Command } from '../engine/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { ClusterTopics } from './cluster-topics.ts'

@@ -1,8 +1,7 @@
 /** The statements about connectors, which the server passes on to Kafka Connect. */
 import { z } from 'zod'
-import { needsDatabaseCheck } from '../../../model/hiding-settings.ts'
-import type { ServiceRequest } from '../../../system/http/service-client.ts'
-import { nullIfNotFound, ServiceError } from '../../../system/http/service-error.ts'
+import { needsDatabaseCheck } from '../../../model/index.ts'
+import { nullIfNotFound, ServiceError, type ServiceRequest } from '../../../system/index.ts'
 import type { Literal, Property, StatementOf } from '../language/ast.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { Answer } from './answer.ts'

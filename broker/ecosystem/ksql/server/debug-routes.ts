@@ -1,9 +1,7 @@
 /** The routes of the query page and the dry run. `contract/kafka/stream-debug.ts` describes their answers, which are lines of JSON. */
 import { z } from 'zod'
-import { delay } from '../../../base/clock.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import { delay } from '../../../base/index.ts'
+import { HttpError, type HttpRoute, jsonReply } from '../../../system/index.ts'
 import { DryRun, type DryRunRequest } from '../debug/dry-run.ts'
 import { explainDrop, inspectQuery, stateOf } from '../debug/inspect-query.ts'
 import { runSliced } from '../debug/run-sliced.ts'

@@ -1,8 +1,8 @@
 /** Turns answers and rows into the events of `contract/kafka/ksql.ts`. Cells are text, so that no number is rounded. */
 
 import { createHash } from 'node:crypto'
-import type { Clock } from '../../../base/clock.ts'
-import { type PlainCaveat } from '../../../model/caveat.ts'
+import type { Clock } from '../../../base/index.ts'
+import type { PlainCaveat } from '../../../model/index.ts'
 import type { RowInfo } from '../engine/index.ts'
 import { createCellWriter } from '../formats/cell-writer.ts'
 import { formatType } from '../types/sql-type.ts'

@@ -1,10 +1,7 @@
 /** The routes for Loupe's own editor and command. `contract/kafka/ksql.ts` describes their answers, which are lines of JSON. */
 
 import { z } from 'zod'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRequest } from '../../../system/http/http-request.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import { HttpError, type HttpRequest, type HttpRoute, jsonReply } from '../../../system/index.ts'
 import { FlinkTarget } from '../flink/flink-target.ts'
 import { translateScript } from '../flink/translate-script.ts'
 import type { Span } from '../language/ast.ts'

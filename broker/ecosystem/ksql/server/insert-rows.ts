@@ -1,8 +1,8 @@
 /** `/inserts-stream`: the first line names a stream or table, and each further line is a row. */
 import { z } from 'zod'
-import { describeError } from '../../../base/logger.ts'
-import { type JsonNode, parseJsonNode } from '../../../data/json/json-node.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
+import { describeError } from '../../../base/index.ts'
+import { type JsonNode, parseJsonNode } from '../../../data/index.ts'
+import { HttpError } from '../../../system/index.ts'
 import { writableColumnsOf } from '../engine/row-values.ts'
 import { createJsonReader } from '../formats/json-reader.ts'
 import { suggestName } from '../language/suggest-name.ts'

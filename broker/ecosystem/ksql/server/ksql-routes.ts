@@ -1,8 +1,6 @@
 /** The routes of ksqlDB's REST API for statements, and about the server. */
 import { z } from 'zod'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import { HttpError, type HttpRoute, jsonReply } from '../../../system/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { answerStatement, commandIdOf, findTransientQuery } from './answer-statement.ts'
 import type { KsqlServer } from './ksql-server.ts'

@@ -3,12 +3,9 @@
  * starts afresh if another server has added to it.
  */
 import pLimit from 'p-limit'
-import { AssertionError } from '../../../base/assert.ts'
-import type { Logger } from '../../../base/logger.ts'
-import type { Runtime } from '../../../base/runtime.ts'
-import { MIB } from '../../../base/units.ts'
-import type { KafkaClient } from '../../../client/library.ts'
-import { ServiceClient } from '../../../system/http/service-client.ts'
+import { AssertionError, type Logger, MIB, type Runtime } from '../../../base/index.ts'
+import type { KafkaClient } from '../../../client/index.ts'
+import { ServiceClient } from '../../../system/index.ts'
 import { refuseCapturedTarget } from '../engine/captured-source.ts'
 import {
   type Command,

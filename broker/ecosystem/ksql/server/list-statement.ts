@@ -1,5 +1,5 @@
 /** SHOW and LIST. */
-import { assertNever } from '../../../base/assert.ts'
+import { assertNever } from '../../../base/index.ts'
 import type { StatementOf } from '../language/ast.ts'
 import { formatType } from '../types/sql-type.ts'
 import type { Answer } from './answer.ts'

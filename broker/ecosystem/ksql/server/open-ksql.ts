@@ -1,10 +1,7 @@
 /** Starts streaming SQL in this thread: its server and ksqlDB's REST API. */
-import { describeError } from '../../../base/logger.ts'
-import type { Runtime } from '../../../base/runtime.ts'
-import { MIB } from '../../../base/units.ts'
-import { KafkaClient } from '../../../client/library.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
-import { openHttpServer } from '../../../system/http/http-server.ts'
+import { describeError, MIB, type Runtime } from '../../../base/index.ts'
+import { KafkaClient } from '../../../client/index.ts'
+import { type HttpRoute, openHttpServer } from '../../../system/index.ts'
 import type { OpenService, ServiceContext } from '../../service.ts'
 import { ServiceGuard } from '../../service-guard.ts'
 import { loadFunctionFolder } from '../functions/function-folder.ts'

@@ -1,9 +1,8 @@
 /** Runs the persistent queries. Each is one application of the streams library, and fails alone. */
 
 import { createHash } from 'node:crypto'
-import { describeError } from '../../../base/logger.ts'
-import { waitUntil } from '../../../base/wait-until.ts'
-import { LATEST_TIMESTAMP } from '../../../protocol/special-timestamps.ts'
+import { describeError, waitUntil } from '../../../base/index.ts'
+import { LATEST_TIMESTAMP } from '../../../protocol/index.ts'
 import { isTemporary, type RunnerOptions, StreamsRunner, type Topology } from '../../streams/index.ts'
 import { QueryMap } from '../debug/query-map.ts'
 import { QueryWatch, SAMPLE_INTERVAL_MS } from '../debug/query-watch.ts'

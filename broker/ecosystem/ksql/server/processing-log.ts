@@ -1,10 +1,6 @@
 /** Writes the records that queries could not handle to a topic, which the stream KSQL_PROCESSING_LOG reads. */
 
-import { assert } from '../../../base/assert.ts'
-import type { Clock } from '../../../base/clock.ts'
-import { describeError, type Logger } from '../../../base/logger.ts'
-import { fieldsOf } from '../../../base/objects.ts'
-import { KIB } from '../../../base/units.ts'
+import { assert, type Clock, describeError, fieldsOf, KIB, type Logger } from '../../../base/index.ts'
 import type { DropHook, DropReason, RecordError } from '../../streams/index.ts'
 import { type Command, type DataSource, KsqlEngine, MemoryCluster } from '../engine/index.ts'
 import { parseStatement } from '../language/parse-statement.ts'

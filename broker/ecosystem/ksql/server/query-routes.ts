@@ -1,9 +1,12 @@
 /** The routes of ksqlDB's REST API that stream rows. */
 import { z } from 'zod'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { type HttpReply, jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRequest } from '../../../system/http/http-request.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
+import {
+  HttpError,
+  type HttpReply,
+  type HttpRequest,
+  type HttpRoute,
+  jsonReply,
+} from '../../../system/index.ts'
 import { createJsonWriter } from '../formats/json-writer.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType } from '../types/sql-type.ts'

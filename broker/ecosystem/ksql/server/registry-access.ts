@@ -3,11 +3,10 @@ import {
   type RegistryEndpoint,
   type SubjectSchema,
   subjectPath,
-} from '../../../client/registry/registry-client.ts'
-import type { SchemaText } from '../../../data/serde/schema-codec.ts'
-import type { SchemaIdOrGuid } from '../../../protocol/schema-frame.ts'
-import type { ServiceRuntime } from '../../../system/http/service-client.ts'
-import { nullIfNotFound } from '../../../system/http/service-error.ts'
+} from '../../../client/index.ts'
+import type { SchemaText } from '../../../data/serde/index.ts'
+import type { SchemaIdOrGuid } from '../../../protocol/index.ts'
+import { nullIfNotFound, type ServiceRuntime } from '../../../system/index.ts'
 import type { SchemaRegistryAccess } from '../engine/index.ts'
 import { KsqlError, toKsqlError } from '../types/ksql-error.ts'
 import type { ClusterTopics } from './cluster-topics.ts'

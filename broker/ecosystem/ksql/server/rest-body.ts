@@ -1,9 +1,8 @@
 /** The bodies of requests and of errors. */
 import type { z } from 'zod'
-import { InvalidSchemaError } from '../../../data/serde/schema-source.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import type { HttpRequest } from '../../../system/http/http-request.ts'
+import { InvalidSchemaError } from '../../../data/serde/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
+import { HttpError, type HttpRequest } from '../../../system/index.ts'
 import { StreamsError } from '../../streams/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 

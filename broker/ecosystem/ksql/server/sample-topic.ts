@@ -1,6 +1,5 @@
 /** Reads a topic without a stream, to find its columns and its format. */
-import type { ConsumerRecord, KafkaClient } from '../../../client/library.ts'
-import { planRanges } from '../../../client/records/plan-ranges.ts'
+import { type ConsumerRecord, type KafkaClient, planRanges } from '../../../client/index.ts'
 import { suggestName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { HEARTBEAT_MS } from './row-source.ts'

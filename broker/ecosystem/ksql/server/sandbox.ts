@@ -1,5 +1,5 @@
 /** An environment in which statements can be tried: it reads the cluster, and keeps every change to itself. */
-import type { SchemaText } from '../../../data/serde/schema-codec.ts'
+import type { SchemaText } from '../../../data/serde/index.ts'
 import type { EngineEnvironment, TopicFacts } from '../engine/index.ts'
 import type { RegisteredSchema } from '../formats/format.ts'
 

@@ -1,6 +1,6 @@
 /** Reads the statements of a script one by one, because DEFINE changes how the later ones are read. */
 
-import { fieldsOf } from '../../../base/objects.ts'
+import { fieldsOf } from '../../../base/index.ts'
 import { isCatalogStatement, type KsqlEngine, type Properties } from '../engine/index.ts'
 import type { Span, Statement } from '../language/ast.ts'
 import { type ParsedStatement, parseStatement } from '../language/parse-statement.ts'

@@ -1,5 +1,5 @@
 /** The options of the streaming SQL server. They are plain data, because they are sent to its thread. */
-import type { HttpEndpoint } from '../../../system/http/http-client.ts'
+import type { HttpEndpoint } from '../../../system/index.ts'
 
 /** The options that a user of the library can set. */
 export interface KsqlOptions {

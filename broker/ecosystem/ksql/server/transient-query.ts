@@ -1,6 +1,6 @@
 /** Runs the topology of a push query, or of a pull query on a stream. */
-import { ChangeNotifier } from '../../../base/change-notifier.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
+import { ChangeNotifier } from '../../../base/index.ts'
+import { HttpError } from '../../../system/index.ts'
 import { StreamsRunner } from '../../streams/index.ts'
 import { QueryMap } from '../debug/query-map.ts'
 import { findOpenWindows } from '../debug/state-rows.ts'

@@ -1,5 +1,5 @@
 /** Runs a generated case of one query as the debugger does. */
-import { partitionForKey } from '../../../client/library.ts'
+import { partitionForKey } from '../../../client/index.ts'
 import { orderInput, timeRecords } from '../debug/order-input.ts'
 import { Replay } from '../debug/replay.ts'
 import type { KsqlEngine } from '../engine/index.ts'

@@ -1,5 +1,5 @@
 /** Runs a generated case on the real runner and real brokers, under virtual time, with slow links, kills and a second process. */
-import type { KafkaClient, Producer } from '../../../client/library.ts'
+import type { KafkaClient, Producer } from '../../../client/index.ts'
 import { findUnhealthyPart } from '../../../testing/simulation/checks/final-checks.ts'
 import { chooseScenario } from '../../../testing/simulation/scenario.ts'
 import { SimulatedCluster } from '../../../testing/simulation/simulated-cluster.ts'

@@ -1,8 +1,6 @@
 /** Conversions between types. */
-import type { Int64 } from '../../../base/int64.ts'
-import { DAY_MS } from '../../../base/units.ts'
-import { toTimeOfDay } from '../../../data/serde/values/calendar.ts'
-import { decimalToDouble, shiftDecimal } from '../../../data/serde/values/decimal.ts'
+import { DAY_MS, type Int64 } from '../../../base/index.ts'
+import { decimalToDouble, shiftDecimal, toTimeOfDay } from '../../../data/serde/index.ts'
 import { checkPrecision, digitsOf, fitDecimal, parseDecimal, widenDigits } from './decimal.ts'
 import { checkBigint, checkInteger } from './overflow.ts'
 import { BIGINT, DOUBLE, isNumeric, isSameType, type SqlType, type SqlValue } from './sql-type.ts'

@@ -1,5 +1,6 @@
 /** The rules of the type DECIMAL, whose values are unscaled. */
 
+import { quoteValue } from '../../../data/index.ts'
 import {
   Decimal,
   type DecimalType,
@@ -7,8 +8,7 @@ import {
   powerOfTen,
   type Rounding,
   shiftDecimal,
-} from '../../../data/serde/values/decimal.ts'
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+} from '../../../data/serde/index.ts'
 import { KsqlError } from './ksql-error.ts'
 import { overflowError } from './overflow.ts'
 import { decimalOf, type SqlType } from './sql-type.ts'

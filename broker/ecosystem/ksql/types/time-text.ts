@@ -1,10 +1,8 @@
 /** Dates, times and timestamps as ISO 8601 text. */
 
-import { DAY_MS } from '../../../base/units.ts'
-import { toDate, toEpochDay } from '../../../data/serde/values/calendar.ts'
-import { findTimeZone } from '../../../data/serde/values/time-zone.ts'
-import { quoteValue } from '../../../data/text/quoted-text.ts'
-import { toInstantMs } from '../../../data/time/zone-offset.ts'
+import { DAY_MS } from '../../../base/index.ts'
+import { quoteValue, toInstantMs } from '../../../data/index.ts'
+import { findTimeZone, toDate, toEpochDay } from '../../../data/serde/index.ts'
 import { KsqlError } from './ksql-error.ts'
 import { withKsqlErrors } from './with-ksql-errors.ts'
 

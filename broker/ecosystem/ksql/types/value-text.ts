@@ -1,9 +1,8 @@
 /** Values as text, as CAST writes and reads them. */
 
-import { type Int64, toInt64 } from '../../../base/int64.ts'
-import { formatJavaFloat } from '../../../data/serde/model/java-text.ts'
-import { formatDecimal } from '../../../data/serde/values/decimal.ts'
-import { quoteValue } from '../../../data/text/quoted-text.ts'
+import { type Int64, toInt64 } from '../../../base/index.ts'
+import { quoteValue } from '../../../data/index.ts'
+import { formatDecimal, formatJavaFloat } from '../../../data/serde/index.ts'
 import { KsqlError } from './ksql-error.ts'
 import type { SqlType, SqlValue } from './sql-type.ts'
 import { formatTimeText } from './time-text.ts'

@@ -1,4 +1,4 @@
-import { describeError } from '../../../base/logger.ts'
+import { describeError } from '../../../base/index.ts'
 import { KsqlError } from './ksql-error.ts'
 
 /** Wraps a function of `serde/`, which has errors of its own. */

@@ -1,5 +1,5 @@
-import { jsonStringsOr } from '../../../data/paths/json-tokens.ts'
-import { parseExactJson, sortedJson } from '../../../data/serde/json-text/exact-json.ts'
+import { jsonStringsOr } from '../../../data/index.ts'
+import { parseExactJson, sortedJson } from '../../../data/serde/index.ts'
 
 const STRINGS_AND_NUMBERS = jsonStringsOr(/-?\d[\d.e+-]*/i)
 

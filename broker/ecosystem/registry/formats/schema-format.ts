@@ -1,5 +1,5 @@
 /** The interface that each schema format (Avro, JSON Schema, Protobuf) implements for the registry. */
-import type { ReferencedSchema, SchemaType } from '../../../data/serde/schema-source.ts'
+import type { ReferencedSchema, SchemaType } from '../../../data/serde/index.ts'
 
 /** A valid schema. */
 export interface ParsedSchema {

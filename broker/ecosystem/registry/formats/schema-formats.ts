@@ -1,6 +1,6 @@
 /** The supported schema formats, keyed by their `schemaType` in the REST API. */
 
-import type { SchemaType } from '../../../data/serde/schema-source.ts'
+import type { SchemaType } from '../../../data/serde/index.ts'
 import { avroFormat } from './avro/avro-format.ts'
 import { jsonSchemaFormat } from './json/json-schema-format.ts'
 import { protobufFormat } from './protobuf/protobuf-format.ts'

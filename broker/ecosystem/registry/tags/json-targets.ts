@@ -1,5 +1,5 @@
 /** Finds the tag targets in Avro and JSON schemas. A tag target is a record or field that can have tags. */
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../data/json/json-node.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../data/index.ts'
 import { walkAvroNames } from '../formats/avro/avro-outline.ts'
 import { jsonTagAccessors, type TagTarget } from './tag-target.ts'
 

@@ -2,7 +2,7 @@
  * Finds the messages and fields of a valid `.proto` file. Their tags are stored in the options that
  * `confluent/meta.proto` defines.
  */
-import { type ProtoToken, protoTokens } from '../../../data/serde/protobuf/proto-tokens.ts'
+import { type ProtoToken, protoTokens } from '../../../data/serde/index.ts'
 import type { TagTarget } from './tag-target.ts'
 
 type Tokens = readonly ProtoToken[]

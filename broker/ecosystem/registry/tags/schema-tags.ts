@@ -2,8 +2,8 @@
  * Reads and changes the tags in the text of a schema. Implements `findTags` and `POST …/tags` of Confluent's REST API.
  */
 import { z } from 'zod'
-import { SchemaInput, type StoredSchema } from '../../../client/registry/registry-types.ts'
-import { compactJson } from '../../../data/serde/json-text/exact-json.ts'
+import { SchemaInput, type StoredSchema } from '../../../client/index.ts'
+import { compactJson } from '../../../data/serde/index.ts'
 import { RegistryError } from '../registry-error.ts'
 import { applyEdits } from '../text-edit.ts'
 import { avroTargets, jsonSchemaTargets } from './json-targets.ts'

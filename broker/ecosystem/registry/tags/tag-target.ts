@@ -1,5 +1,5 @@
 /** A tag target is a part of a schema that can have tags, such as `PII`. */
-import { getJsonProperty, type JsonNode } from '../../../data/json/json-node.ts'
+import { getJsonProperty, type JsonNode } from '../../../data/index.ts'
 import type { TextEdit } from '../text-edit.ts'
 
 /** A record type or a field in a schema. The property names follow Confluent's REST API. */

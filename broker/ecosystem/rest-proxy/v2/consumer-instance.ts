@@ -3,11 +3,9 @@
  * an automatic commit covers only the records of earlier requests. So a lost caller repeats records, and misses none.
  */
 import pLimit from 'p-limit'
-import type { Clock } from '../../../base/clock.ts'
-import { partitionName } from '../../../base/partition-key.ts'
-import { SECOND_MS } from '../../../base/units.ts'
-import type { Consumer, ConsumerOptions, ConsumerRecord, TopicPartition } from '../../../client/library.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
+import { type Clock, partitionName, SECOND_MS } from '../../../base/index.ts'
+import type { Consumer, ConsumerOptions, ConsumerRecord, TopicPartition } from '../../../client/index.ts'
+import { HttpError } from '../../../system/index.ts'
 import type { Caller } from '../callers.ts'
 import { ProxyError } from '../proxy-error.ts'
 import type { Dialect } from '../proxy-options.ts'

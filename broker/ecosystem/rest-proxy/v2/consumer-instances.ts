@@ -1,7 +1,6 @@
 /** The open consumers. Each belongs to the login that created it, and is closed when nobody uses it. */
-import type { Clock } from '../../../base/clock.ts'
-import { SECOND_MS } from '../../../base/units.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
+import { type Clock, SECOND_MS } from '../../../base/index.ts'
+import { HttpError } from '../../../system/index.ts'
 import type { CallContext } from '../api-call.ts'
 import type { Caller } from '../callers.ts'
 import { ProxyError } from '../proxy-error.ts'

@@ -1,7 +1,7 @@
 /** The embedded formats of v2, which a content type or a consumer chooses. */
-import type { ConsumerRecord } from '../../../client/library.ts'
-import { PayloadError } from '../../../data/payload-error.ts'
-import { readUtf8 } from '../../../data/serde/values/utf8-text.ts'
+import type { ConsumerRecord } from '../../../client/index.ts'
+import { PayloadError } from '../../../data/index.ts'
+import { readUtf8 } from '../../../data/serde/index.ts'
 import { ProxyError } from '../proxy-error.ts'
 import type { Dialect } from '../proxy-options.ts'
 import type { SchemaStore } from '../schema-store.ts'

@@ -1,8 +1,8 @@
 /** Produce in v2. All records of a request are encoded before any is sent, so a bad one leaves nothing behind. */
 import { z } from 'zod'
-import { type BatchRecord, BatchSendError, type SentBatch } from '../../../client/library.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
+import { type BatchRecord, BatchSendError, type SentBatch } from '../../../client/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
+import { HttpError } from '../../../system/index.ts'
 import {
   type ApiCall,
   type CallContext,

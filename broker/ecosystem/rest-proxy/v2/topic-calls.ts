@@ -1,5 +1,5 @@
 /** Topics, partitions, offsets and brokers in v2. */
-import type { PartitionMetadata } from '../../../client/library.ts'
+import type { PartitionMetadata } from '../../../client/index.ts'
 import { type ApiCall, jsonCall } from '../api-call.ts'
 import { findTopic, listTopics, partitionOf, readOffsets, readTopicConfigs } from '../read-cluster.ts'
 

@@ -1,5 +1,5 @@
 /** The cluster and its brokers in v3. They are read only. */
-import type { BrokerAddress } from '../../../client/library.ts'
+import type { BrokerAddress } from '../../../client/index.ts'
 import { type ApiCall, type CallContext, jsonCall } from '../api-call.ts'
 import { CLUSTER, findCluster, orNotFound, Resource } from './resource.ts'
 

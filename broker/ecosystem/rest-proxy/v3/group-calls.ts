@@ -1,7 +1,11 @@
 /** Consumer groups, their members and their lag in v3. */
 
-import { throwFirstError } from '../../../client/failures.ts'
-import type { GroupDescription, GroupMemberDescription, TopicPartition } from '../../../client/library.ts'
+import {
+  type GroupDescription,
+  type GroupMemberDescription,
+  type TopicPartition,
+  throwFirstError,
+} from '../../../client/index.ts'
 import { type ApiCall, type CallContext, jsonCall } from '../api-call.ts'
 import { readOffsets } from '../read-cluster.ts'
 import { CLUSTER, findCluster, orNotFound, type Resource } from './resource.ts'

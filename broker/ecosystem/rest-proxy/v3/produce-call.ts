@@ -1,11 +1,14 @@
 /** Produce in v3: a stream of records, answered by a stream of delivery reports in the same order. */
 import { z } from 'zod'
-import { MIB } from '../../../base/units.ts'
-import { parseAvroSchema } from '../../../data/serde/avro/avro-codec.ts'
-import { nameOfType } from '../../../data/serde/avro/avro-type.ts'
-import { openSchemaCodec } from '../../../data/serde/open-schema-codec.ts'
-import { InvalidSchemaError, type SchemaType } from '../../../data/serde/schema-source.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
+import { MIB } from '../../../base/index.ts'
+import {
+  InvalidSchemaError,
+  nameOfType,
+  openSchemaCodec,
+  parseAvroSchema,
+  type SchemaType,
+} from '../../../data/serde/index.ts'
+import { HttpError } from '../../../system/index.ts'
 import {
   type ApiCall,
   type CallContext,

@@ -1,5 +1,5 @@
 /** The envelope of v3: every resource has a kind, its own URL, and links to related ones. */
-import { HttpError } from '../../../system/http/http-error.ts'
+import { HttpError } from '../../../system/index.ts'
 import type { CallContext } from '../api-call.ts'
 
 /** The path of a cluster in the definition of a call. */

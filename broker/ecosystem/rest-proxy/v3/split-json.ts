@@ -1,6 +1,5 @@
-import { JsonSplitter } from '../../../data/json/json-splitter.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { NOT_UTF8_MESSAGE } from '../../../system/http/http-request.ts'
+import { JsonSplitter } from '../../../data/index.ts'
+import { HttpError, NOT_UTF8_MESSAGE } from '../../../system/index.ts'
 
 /**
  * Yields each object of concatenated JSON as soon as it is complete. It finds only their ends, and does not check them.

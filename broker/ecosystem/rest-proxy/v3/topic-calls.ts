@@ -1,7 +1,6 @@
 /** Topics, partitions and replicas in v3. */
 import { z } from 'zod'
-import { throwFirstError } from '../../../client/failures.ts'
-import type { PartitionMetadata, TopicMetadata } from '../../../client/library.ts'
+import { type PartitionMetadata, type TopicMetadata, throwFirstError } from '../../../client/index.ts'
 import { type ApiCall, type CallContext, jsonCall, Name, Partition } from '../api-call.ts'
 import { findTopic, listTopics, partitionOf } from '../read-cluster.ts'
 import { CLUSTER, findCluster, orNotFound, type Resource } from './resource.ts'

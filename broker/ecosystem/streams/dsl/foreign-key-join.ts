@@ -4,7 +4,7 @@
  * carries a hash of the left value, which tells the left task what row it belongs to.
  */
 import { createHash } from 'node:crypto'
-import { unreachable } from '../../../base/assert.ts'
+import { unreachable } from '../../../base/index.ts'
 import { storeRecord } from '../operators/table-writer.ts'
 import { UnansweredRows } from '../operators/unanswered-rows.ts'
 import type { Serde } from '../serdes/serde.ts'

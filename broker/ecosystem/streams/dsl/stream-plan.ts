@@ -1,6 +1,6 @@
 /** A stream while the topology is built, and the joins that start from a stream. */
 
-import { DAY_MS } from '../../../base/units.ts'
+import { DAY_MS } from '../../../base/index.ts'
 import { holdForRow, type RowWait } from '../operators/hold-for-row.ts'
 import { type JoinSideSpec, joinStreams } from '../operators/stream-join.ts'
 import type { Serde } from '../serdes/serde.ts'

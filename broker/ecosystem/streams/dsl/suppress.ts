@@ -1,6 +1,6 @@
 /** Holds back a table's updates. Only the last update of each key is emitted. */
 
-import { createMinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap } from '../../../base/index.ts'
 import { storeRecord } from '../operators/table-writer.ts'
 import type { Windowed } from '../records.ts'
 import { tupleSerde } from '../serdes/tuple-serde.ts'

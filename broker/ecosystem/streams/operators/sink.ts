@@ -1,4 +1,4 @@
-import { partitionForKey } from '../../../client/library.ts'
+import { partitionForKey } from '../../../client/index.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { Receiver, Step } from '../task/step.ts'
 import type { SinkSpec } from '../task/step-node.ts'

@@ -1,6 +1,6 @@
 /** Joins two streams within a window of time, with the results and the order of Kafka Streams. */
 
-import { createMinHeap, type MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap, type MinHeap } from '../../../base/index.ts'
 import type { Joiner } from '../dsl/dsl-types.ts'
 import { type Entry, isEarlier } from '../state/entry.ts'
 import { fromLatin1, type StateStore, type StoreSpec, toId } from '../state/state-store.ts'

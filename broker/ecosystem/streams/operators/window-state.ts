@@ -1,4 +1,4 @@
-import { createMinHeap, type MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap, type MinHeap } from '../../../base/index.ts'
 import { type Entry, isEarlier } from '../state/entry.ts'
 import { fromLatin1, type StateStore } from '../state/state-store.ts'
 import { windowOf } from '../state/store-reader.ts'

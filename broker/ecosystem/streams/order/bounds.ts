@@ -1,5 +1,5 @@
 /** What is known about records that have not come yet (`docs/internals/streams.md`). */
-import type { TopicPartition } from '../../../client/library.ts'
+import type { TopicPartition } from '../../../client/index.ts'
 
 /** Before every time. */
 export const NEVER = Number.NEGATIVE_INFINITY

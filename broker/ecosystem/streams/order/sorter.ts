@@ -3,8 +3,7 @@
  * and then by offset. Each record that leaves has a resume point, from which a new sorter yields exactly that record and
  * those that have not left before it.
  */
-import { assert } from '../../../base/assert.ts'
-import { createMinHeap } from '../../../base/min-heap.ts'
+import { assert, createMinHeap } from '../../../base/index.ts'
 import type { OrderStamp } from './order-header.ts'
 
 /** Offset metadata has at most 4 KiB. Marks pile up only while ever older records come after idle times. */

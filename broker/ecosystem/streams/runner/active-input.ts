@@ -1,5 +1,5 @@
 /** One input partition of a task: the way of its records from the consumer to the task's queue, and its progress. */
-import type { Consumer, ConsumerBatch, TopicPartition } from '../../../client/library.ts'
+import type { Consumer, ConsumerBatch, TopicPartition } from '../../../client/index.ts'
 import type { Arrivals } from '../order/arrivals.ts'
 import { type Bound, findLimit, NEVER, tighten } from '../order/bounds.ts'
 import { decodeMetadata, encodeMetadata } from '../order/offset-metadata.ts'

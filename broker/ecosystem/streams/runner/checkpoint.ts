@@ -5,10 +5,7 @@
  * cannot be read is ignored.
  */
 import { crc32 } from 'node:zlib'
-import { assert } from '../../../base/assert.ts'
-import { delay } from '../../../base/clock.ts'
-import { DiskError, type DiskFile } from '../../../base/disk.ts'
-import { MIB } from '../../../base/units.ts'
+import { assert, DiskError, type DiskFile, delay, MIB } from '../../../base/index.ts'
 import type { StateStore } from '../state/state-store.ts'
 import type { RunContext } from './runner-types.ts'
 

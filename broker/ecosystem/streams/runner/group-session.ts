@@ -3,15 +3,15 @@
  * committed together. Every transaction includes the offsets, so the group coordinator fences a process that has lost its
  * partitions (KIP-447).
  */
-import { delay } from '../../../base/clock.ts'
+import { delay } from '../../../base/index.ts'
 import {
   type Consumer,
   createTaskAssignor,
   type RebalanceListener,
   type TopicPartition,
   type TransactionalGroup,
-} from '../../../client/library.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+} from '../../../client/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { decodeMetadata } from '../order/offset-metadata.ts'
 import { TaskClock } from '../order/task-clock.ts'
 import type { Subtopology } from '../topology.ts'

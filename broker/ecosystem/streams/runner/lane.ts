@@ -1,7 +1,7 @@
 /** Takes the records of several inputs by their order time (`docs/internals/streams.md`). */
 
-import { createMinHeap } from '../../../base/min-heap.ts'
-import type { TopicPartition } from '../../../client/library.ts'
+import { createMinHeap } from '../../../base/index.ts'
+import type { TopicPartition } from '../../../client/index.ts'
 import { type Bound, findLimit, tighten } from '../order/bounds.ts'
 import type { Waiting } from '../order/order-plan.ts'
 import type { AsyncCalls } from '../task/async-calls.ts'

@@ -1,4 +1,4 @@
-import { partitionForKey } from '../../../client/library.ts'
+import { partitionForKey } from '../../../client/index.ts'
 import { canWrite } from '../dsl/graph.ts'
 import type { InputRecord } from '../task/input-record.ts'
 import { topicKey } from '../task/task.ts'

@@ -1,8 +1,7 @@
 /** Finds out from the cluster how far the partitions of an application have come, in whichever process they run. */
 
-import { describeError } from '../../../base/logger.ts'
-import { partitionKey } from '../../../base/partition-key.ts'
-import type { TopicPartition } from '../../../client/library.ts'
+import { describeError, partitionKey } from '../../../base/index.ts'
+import type { TopicPartition } from '../../../client/index.ts'
 import { Arrivals } from '../order/arrivals.ts'
 import { type Bound, NEVER, raise, tighten } from '../order/bounds.ts'
 import { addToHistory } from '../order/history.ts'

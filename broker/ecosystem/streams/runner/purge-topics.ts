@@ -1,4 +1,4 @@
-import type { TopicPartition } from '../../../client/library.ts'
+import type { TopicPartition } from '../../../client/index.ts'
 import type { RunContext } from './runner-types.ts'
 import type { TaskSet } from './task-set.ts'
 

@@ -1,6 +1,5 @@
-import { clampInt64 } from '../../../base/int64.ts'
-import { describeError } from '../../../base/logger.ts'
-import type { ConsumerBatch } from '../../../client/library.ts'
+import { clampInt64, describeError } from '../../../base/index.ts'
+import type { ConsumerBatch } from '../../../client/index.ts'
 import { StreamsError } from '../streams-error.ts'
 import { type InputRecord, NO_HEADERS } from '../task/input-record.ts'
 import type { TaskInput } from '../task/task-input.ts'

@@ -1,11 +1,11 @@
-import { KIB } from '../../../base/units.ts'
+import { KIB } from '../../../base/index.ts'
 import type {
   BatchRecord,
   BulkProducer,
   Producer,
   SentBatch,
   TransactionalProducer,
-} from '../../../client/library.ts'
+} from '../../../client/index.ts'
 import { withOrderHeader } from '../order/order-header.ts'
 import type { TopicOutput, TopicRef } from '../task/task-context.ts'
 import type { RunContext } from './runner-types.ts'

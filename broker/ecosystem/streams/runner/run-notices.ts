@@ -1,5 +1,5 @@
 /** What a runner tells its user besides its state: dropped records, warnings, and what it waits for. All of it is logged. */
-import type { Logger } from '../../../base/logger.ts'
+import type { Logger } from '../../../base/index.ts'
 import { MAX_UNANSWERED_ROWS } from '../operators/unanswered-rows.ts'
 import type { DropReason } from '../records.ts'
 import { HISTORY_ROWS } from '../state/table-history.ts'

@@ -1,6 +1,5 @@
-import type { Logger } from '../../../base/logger.ts'
-import type { Runtime } from '../../../base/runtime.ts'
-import type { KafkaClient } from '../../../client/library.ts'
+import type { Logger, Runtime } from '../../../base/index.ts'
+import type { KafkaClient } from '../../../client/index.ts'
 import type { OrderPlan } from '../order/order-plan.ts'
 import type { StateStore, StoreSpec } from '../state/state-store.ts'
 import type { StepCounts } from '../task/task-context.ts'

@@ -1,6 +1,6 @@
 /** What the two ways to run tasks have in common. A session ends at its first error. */
-import { MIB } from '../../../base/units.ts'
-import type { ConsumerOptions } from '../../../client/library.ts'
+import { MIB } from '../../../base/index.ts'
+import type { ConsumerOptions } from '../../../client/index.ts'
 import type { RunContext } from './runner-types.ts'
 import type { StoreKeeper } from './store-keeper.ts'
 import type { TaskSet } from './task-set.ts'

@@ -1,6 +1,6 @@
 /** What a runner does once, before its first session. */
 
-import { describeError } from '../../../base/logger.ts'
+import { describeError } from '../../../base/index.ts'
 import type { Deserializer, SerdeUse, Serializer } from '../serdes/serde.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { TopicRef } from '../task/task-context.ts'

@@ -1,5 +1,5 @@
 import { getHeapStatistics } from 'node:v8'
-import { MIB } from '../../../base/units.ts'
+import { MIB } from '../../../base/index.ts'
 import { StreamsError } from '../streams-error.ts'
 
 /** A limit that the user has chosen may be this much above the shared one. Beyond that, the heap would be full first. */

@@ -3,11 +3,9 @@
  * all uncommitted work and starts a new session from the committed offsets.
  */
 
-import { backoffMs } from '../../../base/backoff.ts'
-import { delay } from '../../../base/clock.ts'
-import { describeError, silentLogger } from '../../../base/logger.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { describeOutage, waitOutOutage } from '../../../system/http/wait-out-outage.ts'
+import { backoffMs, delay, describeError, silentLogger } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
+import { describeOutage, waitOutOutage } from '../../../system/index.ts'
 import type { StoreReader } from '../dsl/processor-types.ts'
 import { NEVER } from '../order/bounds.ts'
 import { OrderPlan } from '../order/order-plan.ts'

@@ -1,8 +1,6 @@
 /** The tasks of one session, and the loop that feeds their lanes. */
-import { unreachable } from '../../../base/assert.ts'
-import { delay } from '../../../base/clock.ts'
-import { partitionKey } from '../../../base/partition-key.ts'
-import type { ConsumerBatch, TopicPartition } from '../../../client/library.ts'
+import { delay, partitionKey, unreachable } from '../../../base/index.ts'
+import type { ConsumerBatch, TopicPartition } from '../../../client/index.ts'
 import type { TaskClock } from '../order/task-clock.ts'
 import { AsyncCalls } from '../task/async-calls.ts'
 import { Task } from '../task/task.ts'

@@ -1,7 +1,6 @@
 /** Finds the partition counts of all topics of an application, and creates its internal topics. */
-import { delay } from '../../../base/clock.ts'
-import { DAY_MS, MIB } from '../../../base/units.ts'
-import type { TopicMetadata, TopicPartition } from '../../../client/library.ts'
+import { DAY_MS, delay, MIB } from '../../../base/index.ts'
+import type { TopicMetadata, TopicPartition } from '../../../client/index.ts'
 import type { StoreSpec } from '../state/state-store.ts'
 import { StreamsError } from '../streams-error.ts'
 import { topicKey } from '../task/task.ts'

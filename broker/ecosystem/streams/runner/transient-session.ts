@@ -1,4 +1,4 @@
-import type { Consumer } from '../../../client/library.ts'
+import type { Consumer } from '../../../client/index.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { TopicOutput, TopicRef } from '../task/task-context.ts'
 import { RecordWriter } from './record-writer.ts'

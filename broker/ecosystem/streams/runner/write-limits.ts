@@ -1,8 +1,8 @@
 /** What a broker refuses. A refused record would abort its whole transaction, again after each restart, so tasks check first. */
 
-import type { Clock } from '../../../base/clock.ts'
-import type { KafkaClient } from '../../../client/library.ts'
-import { encodeBatch } from '../../../protocol/record-batch-records.ts'
+import type { Clock } from '../../../base/index.ts'
+import type { KafkaClient } from '../../../client/index.ts'
+import { encodeBatch } from '../../../protocol/index.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { WrittenRecord } from '../task/task-context.ts'
 import type { RunContext } from './runner-types.ts'

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import http from 'node:http'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { fieldsOf } from '../../../base/objects.ts'
-import { type RunningCluster } from '../../../index.ts'
+import type { RunningCluster } from '../../../launch/index.ts'
 import {
   type RegistrySchemaOptions,
   registrySerde,

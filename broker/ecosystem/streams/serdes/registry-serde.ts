@@ -1,15 +1,23 @@
 /** Avro, Protobuf and JSON Schema in Confluent's wire format. Values have the shape of the JSON that the app shows for them. */
 
-import { describeError } from '../../../base/logger.ts'
-import { findSchemasOfId } from '../../../client/registry/find-schemas-of-id.ts'
-import { findSubject } from '../../../client/registry/find-subject.ts'
-import type { RegistryClient, SubjectSchema } from '../../../client/registry/registry-client.ts'
-import { findRuleRefusal, withConditions } from '../../../client/registry/write-rules.ts'
-import { PayloadError } from '../../../data/payload-error.ts'
-import { parseExactly, stringifyExactly } from '../../../data/serde/json-text/exact-json.ts'
-import type { SchemaCodec, SchemaText } from '../../../data/serde/schema-codec.ts'
-import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../protocol/schema-frame.ts'
-import { nullIfNotFound } from '../../../system/http/service-error.ts'
+import { describeError } from '../../../base/index.ts'
+import {
+  findRuleRefusal,
+  findSchemasOfId,
+  findSubject,
+  type RegistryClient,
+  type SubjectSchema,
+  withConditions,
+} from '../../../client/index.ts'
+import { PayloadError } from '../../../data/index.ts'
+import {
+  parseExactly,
+  type SchemaCodec,
+  type SchemaText,
+  stringifyExactly,
+} from '../../../data/serde/index.ts'
+import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../protocol/index.ts'
+import { nullIfNotFound } from '../../../system/index.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { RegistrySchemaOptions, Serde, SerdeUse } from './serde.ts'
 

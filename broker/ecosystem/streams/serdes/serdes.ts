@@ -1,7 +1,12 @@
 /** The built-in serdes. Numbers and windowed keys have the formats of Java's serdes. */
-import { readClampedInt64, readInt64, writeInt64 } from '../../../base/int64.ts'
-import { parseExactly, stringifyExactly } from '../../../data/serde/json-text/exact-json.ts'
-import { readAnyText, readUtf8, writeAnyText } from '../../../data/serde/values/utf8-text.ts'
+import { readClampedInt64, readInt64, writeInt64 } from '../../../base/index.ts'
+import {
+  parseExactly,
+  readAnyText,
+  readUtf8,
+  stringifyExactly,
+  writeAnyText,
+} from '../../../data/serde/index.ts'
 import type { Windowed } from '../records.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { Serde } from './serde.ts'

@@ -1,6 +1,6 @@
 /** The two ways to find the entries of a store: by key, and by key and time. */
 
-import { createMinHeap, type MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap, type MinHeap } from '../../../base/index.ts'
 import type { Entry } from './entry.ts'
 
 /** Finds entries. */

@@ -5,8 +5,7 @@
  * `rollBack` can undo an aborted transaction. Expired entries are invisible at once, and are removed by `commit`.
  */
 
-import { assert } from '../../../base/assert.ts'
-import { readClampedInt64, writeInt64 } from '../../../base/int64.ts'
+import { assert, readClampedInt64, writeInt64 } from '../../../base/index.ts'
 import { TaskClock } from '../order/task-clock.ts'
 import type { Header } from '../records.ts'
 import type { Serde, Serializer } from '../serdes/serde.ts'

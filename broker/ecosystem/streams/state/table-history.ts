@@ -3,7 +3,7 @@
  * version byte, the row's timestamp as a double (-1 if the key had no row), and the row.
  */
 
-import { createMinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap } from '../../../base/index.ts'
 import type { Entry } from './entry.ts'
 import { isEarlier } from './entry.ts'
 import { lowerBound } from './entry-index.ts'

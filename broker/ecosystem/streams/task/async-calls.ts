@@ -1,6 +1,5 @@
 /** The calls of asynchronous steps that have not been passed on. Results leave in the order of their records. */
-import type { Clock } from '../../../base/clock.ts'
-import { raceAbort } from '../../../base/race-abort.ts'
+import { type Clock, raceAbort } from '../../../base/index.ts'
 import type { AsyncContext } from '../records.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { InputRecord } from './input-record.ts'

@@ -1,5 +1,4 @@
-import { AssertionError, unreachable } from '../../../base/assert.ts'
-import { describeError } from '../../../base/logger.ts'
+import { AssertionError, describeError, unreachable } from '../../../base/index.ts'
 import type { DropReason, RecordContext, RecordError, RecordOrigin, Span, TraceDetail } from '../records.ts'
 import type { StateStore, StoreSpec } from '../state/state-store.ts'
 import { StreamsError } from '../streams-error.ts'

@@ -1,4 +1,4 @@
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import type { Deserializer } from '../serdes/serde.ts'
 import type { InputRecord } from './input-record.ts'
 import type { Step } from './step.ts'

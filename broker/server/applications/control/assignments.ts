@@ -1,8 +1,6 @@
 /** The user's corrections of the applications. */
 
-import type { Assignment } from '../../../model/applications/application.ts'
-import { toApplicationName } from '../../../model/applications/client-name.ts'
-import { FaultError } from '../../../model/applications/fault.ts'
+import { type Assignment, FaultError, toApplicationName } from '../../../model/index.ts'
 import type { Applications } from '../ledger/applications.ts'
 
 const MAX_ASSIGNMENTS = 1_000

@@ -1,16 +1,19 @@
-import { assert } from '../../../base/assert.ts'
-import { describeError } from '../../../base/logger.ts'
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import type { KafkaClient } from '../../../client/library.ts'
-import type { RegistryClient } from '../../../client/registry/registry-client.ts'
-import { type Assignment, MAX_LISTED_REQUESTS } from '../../../model/applications/application.ts'
-import type { ApplicationLab, Clients } from '../../../model/applications/application-lab.ts'
-import { toApplicationName } from '../../../model/applications/client-name.ts'
-import { type FaultAction, FaultError } from '../../../model/applications/fault.ts'
-import { parseAssignment } from '../../../model/applications/parse-assignment.ts'
-import { parseFaultAction, parseSurvivalOptions } from '../../../model/applications/parse-fault.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { ServiceError } from '../../../system/http/service-error.ts'
+import { assert, DAY_MS, describeError, MINUTE_MS, SECOND_MS } from '../../../base/index.ts'
+import type { KafkaClient, RegistryClient } from '../../../client/index.ts'
+import {
+  type ApplicationLab,
+  type Assignment,
+  type Clients,
+  type FaultAction,
+  FaultError,
+  MAX_LISTED_REQUESTS,
+  parseAssignment,
+  parseFaultAction,
+  parseSurvivalOptions,
+  toApplicationName,
+} from '../../../model/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
+import { ServiceError } from '../../../system/index.ts'
 import { compareFindings } from '../findings/list-findings.ts'
 import { listNotes } from '../findings/list-notes.ts'
 import { ApplicationRecord } from '../ledger/application-record.ts'

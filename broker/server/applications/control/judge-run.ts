@@ -1,12 +1,6 @@
 /** The verdicts of a run. "Survived" needs evidence: an audit, or for a refused write the records that came again. */
-import { assert } from '../../../base/assert.ts'
-import { countOf } from '../../../base/count-of.ts'
-import type {
-  LossExplanation,
-  SurvivalOptions,
-  SurvivalRow,
-  SurvivalRun,
-} from '../../../model/applications/fault.ts'
+import { assert, countOf } from '../../../base/index.ts'
+import type { LossExplanation, SurvivalOptions, SurvivalRow, SurvivalRun } from '../../../model/index.ts'
 import { type FixTarget, listFixes } from '../findings/fixes.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import type { ProgressEvent } from '../ledger/progress.ts'

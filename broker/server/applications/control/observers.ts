@@ -1,5 +1,4 @@
-import type { Clock } from '../../../base/clock.ts'
-import { SECOND_MS } from '../../../base/units.ts'
+import { type Clock, SECOND_MS } from '../../../base/index.ts'
 import type {
   ArmedRule,
   ConnectObserver,
@@ -7,7 +6,7 @@ import type {
   ObserverReport,
   PartQuery,
   SyncAnswer,
-} from '../../../model/applications/messages.ts'
+} from '../../../model/index.ts'
 import { Ledger } from '../ledger/ledger.ts'
 
 const SYNC_TIMEOUT_MS = 10 * SECOND_MS

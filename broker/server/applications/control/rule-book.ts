@@ -1,13 +1,13 @@
-import { toApplicationName } from '../../../model/applications/client-name.ts'
 import {
+  type ArmedRule,
   FaultError,
   type FaultMatch,
   type FaultRule,
   type NewFaultRule,
-} from '../../../model/applications/fault.ts'
-import { REGISTRY_API } from '../../../model/applications/fault-apis.ts'
-import type { ArmedRule } from '../../../model/applications/messages.ts'
-import { parseFaultRule } from '../../../model/applications/parse-fault.ts'
+  parseFaultRule,
+  REGISTRY_API,
+  toApplicationName,
+} from '../../../model/index.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import type { Ledger } from '../ledger/ledger.ts'
 import type { Observers } from './observers.ts'

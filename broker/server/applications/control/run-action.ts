@@ -1,14 +1,9 @@
 /** The faults that happen once. They use the admin API, so a client sees exactly what Kafka would show it. */
 
-import type { Clock } from '../../../base/clock.ts'
-import { countOf } from '../../../base/count-of.ts'
-import { waitUntil } from '../../../base/wait-until.ts'
-import { throwFirstError } from '../../../client/failures.ts'
-import type { KafkaClient } from '../../../client/library.ts'
-import { toApplicationName } from '../../../model/applications/client-name.ts'
-import { type FaultAction, FaultError } from '../../../model/applications/fault.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { EARLIEST_TIMESTAMP } from '../../../protocol/special-timestamps.ts'
+import { type Clock, countOf, waitUntil } from '../../../base/index.ts'
+import { type KafkaClient, throwFirstError } from '../../../client/index.ts'
+import { type FaultAction, FaultError, toApplicationName } from '../../../model/index.ts'
+import { EARLIEST_TIMESTAMP, KafkaError } from '../../../protocol/index.ts'
 
 /** A member can join again before the offsets are moved. */
 const MAX_REWIND_ATTEMPTS = 5

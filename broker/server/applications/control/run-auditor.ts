@@ -1,11 +1,7 @@
 /** The audits of one run. Each covers all inputs since the start, so a fault's damage is the difference of two. */
 
-import { type Clock, delay } from '../../../base/clock.ts'
-import { countOf } from '../../../base/count-of.ts'
-import { describeError } from '../../../base/logger.ts'
-import { SECOND_MS } from '../../../base/units.ts'
-import { throwFirstError } from '../../../client/failures.ts'
-import type { KafkaClient } from '../../../client/library.ts'
+import { type Clock, countOf, delay, describeError, SECOND_MS } from '../../../base/index.ts'
+import { type KafkaClient, throwFirstError } from '../../../client/index.ts'
 import {
   AUDIT_OUTCOMES,
   type AuditOutcome,
@@ -14,10 +10,15 @@ import {
   type AuditRecord,
   type AuditReport,
   type AuditRule,
-} from '../../../model/applications/audit.ts'
-import { DEAD_LETTER_TOPIC, STREAMS_TOPIC } from '../../../model/applications/client-name.ts'
-import { countPart, listUnseenOffsets, OUTCOME_LABELS } from '../../../model/applications/describe-audit.ts'
-import { type FaultAudit, FaultError, type RunAudit } from '../../../model/applications/fault.ts'
+  countPart,
+  DEAD_LETTER_TOPIC,
+  type FaultAudit,
+  FaultError,
+  listUnseenOffsets,
+  OUTCOME_LABELS,
+  type RunAudit,
+  STREAMS_TOPIC,
+} from '../../../model/index.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import { findGroup, REDELIVERED_RECORDS } from './survival-faults.ts'
 

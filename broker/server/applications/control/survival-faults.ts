@@ -1,14 +1,13 @@
 /** How a run causes each fault, and what counts as the recovery from it. */
-import { countOf } from '../../../base/count-of.ts'
-import { SECOND_MS } from '../../../base/units.ts'
+import { countOf, SECOND_MS } from '../../../base/index.ts'
 import {
   type FaultAction,
   FaultError,
   type NewFaultRule,
+  REGISTRY_API,
   type SurvivalFault,
-} from '../../../model/applications/fault.ts'
-import { REGISTRY_API } from '../../../model/applications/fault-apis.ts'
-import type { TallyKind } from '../../../model/applications/messages.ts'
+  type TallyKind,
+} from '../../../model/index.ts'
 import type { Tallies } from '../tallies.ts'
 
 const MAX_TOPICS = 10

@@ -1,7 +1,6 @@
 /** "Does it survive?": causes one fault after another, and audits the records of the application after each. */
-import { delay } from '../../../base/clock.ts'
-import { MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import type { KafkaClient } from '../../../client/library.ts'
+import { delay, MINUTE_MS, SECOND_MS } from '../../../base/index.ts'
+import type { KafkaClient } from '../../../client/index.ts'
 import {
   FaultError,
   type NewFaultRule,
@@ -11,8 +10,8 @@ import {
   type SurvivalOptions,
   type SurvivalRow,
   type SurvivalRun,
-} from '../../../model/applications/fault.ts'
-import type { TallyKind } from '../../../model/applications/messages.ts'
+  type TallyKind,
+} from '../../../model/index.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import type { Disturbance } from '../ledger/ledger.ts'
 import { type FaultFacts, judgeFault, summarizeRun } from './judge-run.ts'

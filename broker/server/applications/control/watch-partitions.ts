@@ -1,6 +1,6 @@
 /** Finds out whether an application continues in each partition in which it has read or committed before a fault. */
-import type { KafkaClient } from '../../../client/library.ts'
-import { LATEST_TIMESTAMP } from '../../../protocol/special-timestamps.ts'
+import type { KafkaClient } from '../../../client/index.ts'
+import { LATEST_TIMESTAMP } from '../../../protocol/index.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import { listGroups } from '../ledger/deliveries.ts'
 import type { ProgressEvent } from '../ledger/progress.ts'

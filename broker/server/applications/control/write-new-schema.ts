@@ -1,11 +1,13 @@
 import { z } from 'zod'
-import { MIB } from '../../../base/units.ts'
-import type { KafkaClient } from '../../../client/library.ts'
-import { type RegistryClient, subjectPath } from '../../../client/registry/registry-client.ts'
-import { splitBatches } from '../../../protocol/record-batch.ts'
-import { decodeRecords } from '../../../protocol/record-batch-records.ts'
-import { readSchemaFrame, withSchemaFrame } from '../../../protocol/schema-frame.ts'
-import { LATEST_TIMESTAMP } from '../../../protocol/special-timestamps.ts'
+import { MIB } from '../../../base/index.ts'
+import { type KafkaClient, type RegistryClient, subjectPath } from '../../../client/index.ts'
+import {
+  decodeRecords,
+  LATEST_TIMESTAMP,
+  readSchemaFrame,
+  splitBatches,
+  withSchemaFrame,
+} from '../../../protocol/index.ts'
 
 const MAX_PARTITIONS = 12
 const StoredSchema = z.object({

@@ -1,6 +1,5 @@
-import { countOf } from '../../../base/count-of.ts'
-import { MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import { formatNames } from '../../../data/text/format-names.ts'
+import { countOf, MINUTE_MS, SECOND_MS } from '../../../base/index.ts'
+import { formatNames } from '../../../data/index.ts'
 import { type Draft, type View } from './draft.ts'
 
 const MIN_SINGLE_COMMITS = 20

@@ -1,6 +1,5 @@
-import { MINUTE_MS } from '../../../base/units.ts'
-import type { Finding } from '../../../model/applications/application.ts'
-import type { Tally } from '../../../model/applications/messages.ts'
+import { MINUTE_MS } from '../../../base/index.ts'
+import type { Finding, Tally } from '../../../model/index.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import type { Ledger } from '../ledger/ledger.ts'
 

@@ -1,6 +1,6 @@
 /** The fix for each finding, in the terms of each library. */
 
-import type { Fix } from '../../../model/applications/application.ts'
+import type { Fix } from '../../../model/index.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import { DEAD_LETTERS, FEWER_MEMBERS, MIN_VERSIONS, OTHER_FIXES, type Problem } from './other-fixes.ts'
 

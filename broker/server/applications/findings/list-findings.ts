@@ -1,5 +1,5 @@
-import { countOf } from '../../../base/count-of.ts'
-import type { Finding, Severity } from '../../../model/applications/application.ts'
+import { countOf } from '../../../base/index.ts'
+import type { Finding, Severity } from '../../../model/index.ts'
 import { findConsumerProblems } from './consumer-findings.ts'
 import type { Draft, View } from './draft.ts'
 import { listFixes } from './fixes.ts'

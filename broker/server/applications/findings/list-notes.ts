@@ -1,5 +1,5 @@
 /** What can explain a failed test, but is normal for a correct application. A note is no finding, so it fails no check. */
-import { countOf } from '../../../base/count-of.ts'
+import { countOf } from '../../../base/index.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import { listGroups } from '../ledger/deliveries.ts'
 import type { Ledger } from '../ledger/ledger.ts'

@@ -1,5 +1,5 @@
 /** The fixes of the libraries and frameworks that need only some, and the versions that a fix needs. */
-import type { FindingKind } from '../../../model/applications/application.ts'
+import type { FindingKind } from '../../../model/index.ts'
 
 /** The last two are found by a run of faults. */
 export type Problem = FindingKind | 'commits-early' | 'reprocessed'

@@ -1,6 +1,5 @@
-import { countOf } from '../../../base/count-of.ts'
-import { MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import { DEAD_LETTER_TOPIC, STREAMS_TOPIC } from '../../../model/applications/client-name.ts'
+import { countOf, MINUTE_MS, SECOND_MS } from '../../../base/index.ts'
+import { DEAD_LETTER_TOPIC, STREAMS_TOPIC } from '../../../model/index.ts'
 import { type Draft, isCured, type View } from './draft.ts'
 
 const MIN_SINGLE_WRITES = 10

@@ -1,5 +1,4 @@
-import { countOf } from '../../../base/count-of.ts'
-import { MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
+import { countOf, MINUTE_MS, SECOND_MS } from '../../../base/index.ts'
 import type { Draft, View } from './draft.ts'
 
 const MIN_SHORT_COMMITS = 2

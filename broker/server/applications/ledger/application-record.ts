@@ -1,11 +1,14 @@
-import { BoundedCache } from '../../../base/bounded-cache.ts'
+import { BoundedCache } from '../../../base/index.ts'
 import type {
   ApplicationEvent,
+  ClientIdentity,
+  ClientReport,
   Framework,
   IdMeaning,
   Instance,
-} from '../../../model/applications/application.ts'
-import type { ClientIdentity, ClientReport, ReadRange, Tally } from '../../../model/applications/messages.ts'
+  ReadRange,
+  Tally,
+} from '../../../model/index.ts'
 import { Tallies } from '../tallies.ts'
 import { Progress } from './progress.ts'
 import { Timeline } from './timeline.ts'

@@ -1,6 +1,5 @@
 /** The applications of a cluster, as they follow from its parts. */
-import { STREAMS_PART, toApplicationName } from '../../../model/applications/client-name.ts'
-import type { ClientIdentity } from '../../../model/applications/messages.ts'
+import { type ClientIdentity, STREAMS_PART, toApplicationName } from '../../../model/index.ts'
 import { ApplicationRecord } from './application-record.ts'
 import { type JoinedPart, joinParts } from './join-parts.ts'
 import { nameApplications } from './name-applications.ts'

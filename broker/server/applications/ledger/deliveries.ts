@@ -2,9 +2,8 @@
  * Compares what a group has committed with what the brokers have delivered to it. Each offset between the group's start
  * and its commit was either delivered, or is part of a jump. The cause of the jump does not matter.
  */
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import type { RecordPlace } from '../../../model/applications/application.ts'
-import type { ClientIdentity, Commit, ReadRange } from '../../../model/applications/messages.ts'
+import { BoundedCache } from '../../../base/index.ts'
+import type { ClientIdentity, Commit, ReadRange, RecordPlace } from '../../../model/index.ts'
 import type { ApplicationRecord } from './application-record.ts'
 import type { Part } from './part.ts'
 

@@ -1,13 +1,14 @@
 /** Turns the record of an application into what users see. */
-import { MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import type {
-  Application,
-  ApplicationDetail,
-  Permission,
-  TopicUse,
-} from '../../../model/applications/application.ts'
-import { ANONYMOUS_LOGIN, isDefaultName } from '../../../model/applications/client-name.ts'
-import type { Tally } from '../../../model/applications/messages.ts'
+import { MINUTE_MS, SECOND_MS } from '../../../base/index.ts'
+import {
+  ANONYMOUS_LOGIN,
+  type Application,
+  type ApplicationDetail,
+  isDefaultName,
+  type Permission,
+  type Tally,
+  type TopicUse,
+} from '../../../model/index.ts'
 import type { View } from '../findings/draft.ts'
 import { listFindings } from '../findings/list-findings.ts'
 import { MAX_TALLIES, type Tallies } from '../tallies.ts'

@@ -1,5 +1,5 @@
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import type { GroupChange, MemberExit, MemberJoin } from '../../../model/applications/messages.ts'
+import { BoundedCache } from '../../../base/index.ts'
+import type { GroupChange, MemberExit, MemberJoin } from '../../../model/index.ts'
 
 const MAX_MEMBERS = 200
 const MAX_EXITS = 50

@@ -6,9 +6,8 @@
  * Parts with different logins, or that the user has assigned to different applications, are never joined.
  */
 
-import { assert } from '../../../base/assert.ts'
-import type { IdMeaning } from '../../../model/applications/application.ts'
-import { ANONYMOUS_LOGIN, isDefaultName } from '../../../model/applications/client-name.ts'
+import { assert } from '../../../base/index.ts'
+import { ANONYMOUS_LOGIN, type IdMeaning, isDefaultName } from '../../../model/index.ts'
 import type { Part } from './part.ts'
 import { readClientId } from './read-client-id.ts'
 

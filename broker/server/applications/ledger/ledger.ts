@@ -1,8 +1,6 @@
 /** Joins the reports of all brokers. It does no I/O, and all its collections have limits. */
 
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import { countOf } from '../../../base/count-of.ts'
-import type { RecordPlace, RegistryCall } from '../../../model/applications/application.ts'
+import { BoundedCache, countOf } from '../../../base/index.ts'
 import type {
   ClientIdentity,
   EndLookup,
@@ -10,7 +8,9 @@ import type {
   KeySample,
   ObserverReport,
   OpenTransaction,
-} from '../../../model/applications/messages.ts'
+  RecordPlace,
+  RegistryCall,
+} from '../../../model/index.ts'
 import { clip } from '../tallies.ts'
 import type { ApplicationRecord } from './application-record.ts'
 import { Applications, MAX_PARTS } from './applications.ts'

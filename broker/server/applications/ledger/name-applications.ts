@@ -1,4 +1,4 @@
-import { ANONYMOUS_LOGIN } from '../../../model/applications/client-name.ts'
+import { ANONYMOUS_LOGIN } from '../../../model/index.ts'
 import type { JoinedPart } from './join-parts.ts'
 
 const MIN_PREFIX_LENGTH = 3

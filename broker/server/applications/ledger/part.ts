@@ -1,4 +1,4 @@
-import type { ClientIdentity, Tally } from '../../../model/applications/messages.ts'
+import type { ClientIdentity, Tally } from '../../../model/index.ts'
 import { ApplicationRecord } from './application-record.ts'
 
 /** Maximum number of groups, of topics of one group, and of transactional ids that can join a part to others. */

@@ -1,7 +1,6 @@
 /** Follows the fetches and the commits of one application through each partition. */
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import type { RecordPlace } from '../../../model/applications/application.ts'
-import type { Commit, ReadRange } from '../../../model/applications/messages.ts'
+import { BoundedCache } from '../../../base/index.ts'
+import type { Commit, ReadRange, RecordPlace } from '../../../model/index.ts'
 
 const MAX_EVENTS = 2_000
 const MAX_PARTITIONS = 2_000

@@ -1,6 +1,5 @@
 /** The rules by which Kafka's Java client, Kafka Streams, Spring, Kafka Connect and NestJS name their clients. */
-import type { IdMeaning } from '../../../model/applications/application.ts'
-import { isDefaultName, toApplicationName } from '../../../model/applications/client-name.ts'
+import { type IdMeaning, isDefaultName, toApplicationName } from '../../../model/index.ts'
 import type { Part } from './part.ts'
 
 const CONNECTOR_CLIENT = /^connector-(dlq-)?(producer|consumer|adminclient)-/

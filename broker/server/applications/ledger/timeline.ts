@@ -1,5 +1,5 @@
-import { MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
-import type { TrafficStep } from '../../../model/applications/application.ts'
+import { MINUTE_MS, SECOND_MS } from '../../../base/index.ts'
+import type { TrafficStep } from '../../../model/index.ts'
 
 const MAX_SECONDS = 900
 const MAX_MINUTES = 1_440

@@ -1,7 +1,5 @@
-import { describeError } from '../../../base/logger.ts'
-import { SeededRandom } from '../../../base/random.ts'
-import type { FaultTrigger } from '../../../model/applications/fault.ts'
-import type { ArmedRule, Observation } from '../../../model/applications/messages.ts'
+import { describeError, SeededRandom } from '../../../base/index.ts'
+import type { ArmedRule, FaultTrigger, Observation } from '../../../model/index.ts'
 
 /** Numbers the matches of one rule across all brokers, from 1. */
 export interface MatchCounter {

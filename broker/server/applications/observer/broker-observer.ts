@@ -3,20 +3,17 @@
  * supervisor draws the conclusions, so they outlive a broker. See docs/internals/applications.md.
  */
 
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import type { Clock } from '../../../base/clock.ts'
-import { fieldsOf } from '../../../base/objects.ts'
-import { isDefaultName } from '../../../model/applications/client-name.ts'
-import type {
-  ClientIdentity,
-  ObserverCommand,
-  ObserverReport,
-  OpenTransaction,
-} from '../../../model/applications/messages.ts'
+import { BoundedCache, type Clock, fieldsOf } from '../../../base/index.ts'
+import {
+  type ClientIdentity,
+  isDefaultName,
+  type ObserverCommand,
+  type ObserverReport,
+  type OpenTransaction,
+} from '../../../model/index.ts'
 import { apiVersions } from '../../../protocol/generated/api-versions.ts'
 import { apiByKey } from '../../../protocol/generated/table.ts'
-import type { RequestHeader } from '../../../protocol/header.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError, type RequestHeader } from '../../../protocol/index.ts'
 import type { RequestContext } from '../../handlers/handler.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
 import type { ClientSoftware, Session } from '../../handlers/session.ts'

@@ -2,10 +2,8 @@
  * Finds records that a producer writes again after it has missed an answer. It compares single records, because a
  * retry can have other timestamps, batch bounds and partitions. It reads records only while it expects a retry.
  */
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import { isSameList } from '../../../base/compare.ts'
-import { MINUTE_MS } from '../../../base/units.ts'
-import type { RetryDoubt, UnansweredBatch } from '../../../model/applications/messages.ts'
+import { BoundedCache, isSameList, MINUTE_MS } from '../../../base/index.ts'
+import type { RetryDoubt, UnansweredBatch } from '../../../model/index.ts'
 import type { Exchange } from './observed-client.ts'
 import { findRetry, listRepeats } from './retry-evidence.ts'
 import { listDigests, listTimestamps, type WrittenBatch } from './written-batch.ts'

@@ -1,13 +1,12 @@
 /** Decides to which part of an application a connection belongs. */
-import { toPlainIpv4 } from '../../../base/ip-address.ts'
-import { fieldsOf } from '../../../base/objects.ts'
+import { fieldsOf, toPlainIpv4 } from '../../../base/index.ts'
 import {
   ANONYMOUS_LOGIN,
+  type ClientIdentity,
   isDefaultName,
   isOwnClient,
   toApplicationName,
-} from '../../../model/applications/client-name.ts'
-import type { ClientIdentity } from '../../../model/applications/messages.ts'
+} from '../../../model/index.ts'
 import type { ClientSoftware, Session } from '../../handlers/session.ts'
 import { clip } from '../tallies.ts'
 import { type DecodedRequest, listPartitions } from './match-request.ts'

@@ -1,14 +1,19 @@
 /** The newest requests of one broker with their answers, as bytes. It keeps no login, key or value. */
-import { BoundedQueue } from '../../../base/bounded-queue.ts'
-import { isObject } from '../../../base/objects.ts'
-import { KIB, MIB } from '../../../base/units.ts'
-import { type KeptRequest, MAX_LISTED_REQUESTS } from '../../../model/applications/application.ts'
-import type { ClientIdentity, PartQuery } from '../../../model/applications/messages.ts'
-import type { AnyApiCodec, MessageCodec } from '../../../protocol/codec.ts'
+import { BoundedQueue, isObject, KIB, MIB } from '../../../base/index.ts'
+import {
+  type ClientIdentity,
+  type KeptRequest,
+  MAX_LISTED_REQUESTS,
+  type PartQuery,
+} from '../../../model/index.ts'
 import { type ProduceRequest } from '../../../protocol/generated/produce.ts'
-import { Reader } from '../../../protocol/reader.ts'
-import { BATCH_HEADER_BYTES } from '../../../protocol/record-batch.ts'
-import { Writer } from '../../../protocol/writer.ts'
+import {
+  type AnyApiCodec,
+  BATCH_HEADER_BYTES,
+  type MessageCodec,
+  Reader,
+  Writer,
+} from '../../../protocol/index.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
 import { listFields } from './list-fields.ts'
 import { listGroups, listPartitions } from './match-request.ts'

@@ -1,8 +1,6 @@
-import { fieldsOf, isObject } from '../../../base/objects.ts'
-import type { MessageField } from '../../../model/applications/application.ts'
-import { errorNameOf } from '../../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../../protocol/reader.ts'
-import { tryReadBatchHeader } from '../../../protocol/record-batch.ts'
+import { fieldsOf, isObject } from '../../../base/index.ts'
+import type { MessageField } from '../../../model/index.ts'
+import { errorNameOf, tryReadBatchHeader, ZERO_UUID } from '../../../protocol/index.ts'
 
 const MAX_FIELDS = 1_000
 

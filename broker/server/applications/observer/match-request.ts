@@ -1,8 +1,6 @@
 /** Finds the topics, partitions and groups that a request names, and compares them with a rule. */
-import { fieldsOf } from '../../../base/objects.ts'
-import type { FaultMatch } from '../../../model/applications/fault.ts'
-import { FAULT_APIS } from '../../../model/applications/fault-apis.ts'
-import type { ArmedRule, ClientIdentity } from '../../../model/applications/messages.ts'
+import { fieldsOf } from '../../../base/index.ts'
+import { type ArmedRule, type ClientIdentity, FAULT_APIS, type FaultMatch } from '../../../model/index.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
 
 /** A request, and what is needed to name its topics. */

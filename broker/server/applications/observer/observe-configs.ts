@@ -1,5 +1,5 @@
 /** Counts the configs that Loupe has accepted from a client, and that Apache Kafka would refuse. */
-import { KAFKA_RELEASES, parseRelease } from '../../../model/kafka-releases.ts'
+import { KAFKA_RELEASES, parseRelease } from '../../../model/index.ts'
 import { CONFIG_OPERATIONS } from '../../config/alter.ts'
 import { groupConfigs } from '../../config/group-configs.ts'
 import { topicConfigs } from '../../config/topic-configs.ts'

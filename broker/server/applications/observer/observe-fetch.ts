@@ -1,17 +1,18 @@
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import { readClampedInt64 } from '../../../base/int64.ts'
-import type { ReadRange } from '../../../model/applications/messages.ts'
-import { type AbortedTransaction, AbortedTransactionFilter } from '../../../protocol/aborted-transactions.ts'
-import { decodeMarker } from '../../../protocol/control-record.ts'
+import { BoundedCache, readClampedInt64 } from '../../../base/index.ts'
+import type { ReadRange } from '../../../model/index.ts'
 import type { FetchRequest } from '../../../protocol/generated/fetch.ts'
-import { errorCode, KafkaError } from '../../../protocol/kafka-error.ts'
 import {
+  type AbortedTransaction,
+  AbortedTransactionFilter,
   BATCH_ATTRIBUTES,
   BATCH_HEADER_BYTES,
   BATCH_LOG_OVERHEAD_BYTES,
+  decodeMarker,
+  errorCode,
   BATCH_FIELD_POSITIONS as FIELD,
+  KafkaError,
   readBatchHeader,
-} from '../../../protocol/record-batch.ts'
+} from '../../../protocol/index.ts'
 import type { PartitionReadResult } from '../../handlers/fetch/read.ts'
 import type { Partition } from '../../replication/partition.ts'
 import type { Exchange } from './observed-client.ts'

@@ -1,6 +1,5 @@
 import type { ProduceRequest, ProduceResponseInput } from '../../../protocol/generated/produce.ts'
-import { errorNameOf } from '../../../protocol/kafka-error.ts'
-import { tryReadBatchHeader } from '../../../protocol/record-batch.ts'
+import { errorNameOf, tryReadBatchHeader } from '../../../protocol/index.ts'
 import type { ProducedPartition } from '../../handlers/00-produce.ts'
 import { withEachPartitionOnce } from '../../handlers/produce/each-partition-once.ts'
 import { topicNameOf } from '../../handlers/produce/verification.ts'

@@ -1,9 +1,6 @@
 /** Counts what the requests about groups, transactions and topics reveal. */
 
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import type { Int64 } from '../../../base/int64.ts'
-import type { AnyApiCodec, ApiCodec } from '../../../protocol/codec.ts'
-import { decodeSubscribedTopics } from '../../../protocol/consumer-protocol.ts'
+import { BoundedCache, type Int64 } from '../../../base/index.ts'
 import { alterConfigs } from '../../../protocol/generated/alter-configs.ts'
 import { consumerGroupDescribe } from '../../../protocol/generated/consumer-group-describe.ts'
 import { consumerGroupHeartbeat } from '../../../protocol/generated/consumer-group-heartbeat.ts'
@@ -24,8 +21,14 @@ import { shareFetch } from '../../../protocol/generated/share-fetch.ts'
 import { streamsGroupHeartbeat } from '../../../protocol/generated/streams-group-heartbeat.ts'
 import { syncGroup } from '../../../protocol/generated/sync-group.ts'
 import { txnOffsetCommit } from '../../../protocol/generated/txn-offset-commit.ts'
-import { errorCode, KafkaError } from '../../../protocol/kafka-error.ts'
-import { LATEST_TIMESTAMP } from '../../../protocol/special-timestamps.ts'
+import {
+  type AnyApiCodec,
+  type ApiCodec,
+  decodeSubscribedTopics,
+  errorCode,
+  KafkaError,
+  LATEST_TIMESTAMP,
+} from '../../../protocol/index.ts'
 import { CONFIG_RESOURCE } from '../../metadata/configs.ts'
 import { clip } from '../tallies.ts'
 import { findSimilarTopic } from './find-similar-topic.ts'

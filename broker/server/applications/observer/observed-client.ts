@@ -1,6 +1,5 @@
 /** What one broker remembers about a client, its connections and one request. */
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import type { RecordPlace } from '../../../model/applications/application.ts'
+import { BoundedCache } from '../../../base/index.ts'
 import type {
   ClientIdentity,
   ClientReport,
@@ -8,7 +7,8 @@ import type {
   KeySample,
   MemberJoin,
   ReadRange,
-} from '../../../model/applications/messages.ts'
+  RecordPlace,
+} from '../../../model/index.ts'
 import type { RequestContext } from '../../handlers/handler.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
 import type { ClientSoftware, Session } from '../../handlers/session.ts'

@@ -1,8 +1,8 @@
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import type { FindCoordinatorRequest } from '../../../protocol/generated/find-coordinator.ts'
 import type { OffsetCommitRequest } from '../../../protocol/generated/offset-commit.ts'
 import type { OffsetFetchRequest } from '../../../protocol/generated/offset-fetch.ts'
-import type { KafkaError } from '../../../protocol/kafka-error.ts'
+import type { KafkaError } from '../../../protocol/index.ts'
 import type { AnyHandler, RequestContext } from '../../handlers/handler.ts'
 
 const FIRST_VERSION_WITH_KEY_LIST = 4

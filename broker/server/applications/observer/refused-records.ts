@@ -1,6 +1,5 @@
 /** Finds out whether a client sends the records of a refused write again. It reads records only while it waits. */
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import { MINUTE_MS } from '../../../base/units.ts'
+import { BoundedCache, MINUTE_MS } from '../../../base/index.ts'
 import type { Exchange } from './observed-client.ts'
 import { listDigests, type WrittenBatch } from './written-batch.ts'
 

@@ -1,11 +1,5 @@
-import type { CancelTimer, Clock } from '../../../base/clock.ts'
-import { SECOND_MS } from '../../../base/units.ts'
-import type {
-  ClientReport,
-  Observation,
-  ObserverReport,
-  SyncAnswer,
-} from '../../../model/applications/messages.ts'
+import { type CancelTimer, type Clock, SECOND_MS } from '../../../base/index.ts'
+import type { ClientReport, Observation, ObserverReport, SyncAnswer } from '../../../model/index.ts'
 
 /** With this many clients or observations, a report is sent before its second ends. */
 const MAX_PENDING_ITEMS = 500

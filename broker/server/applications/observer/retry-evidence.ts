@@ -5,11 +5,9 @@
  * - The record comes soon, and no third copy comes shortly before or after.
  */
 
-import { isSameList } from '../../../base/compare.ts'
-import { KIB, SECOND_MS } from '../../../base/units.ts'
-import type { RetryDoubt, UnansweredBatch } from '../../../model/applications/messages.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { splitBatches } from '../../../protocol/record-batch.ts'
+import { isSameList, KIB, SECOND_MS } from '../../../base/index.ts'
+import type { RetryDoubt, UnansweredBatch } from '../../../model/index.ts'
+import { KafkaError, splitBatches } from '../../../protocol/index.ts'
 import type { Exchange } from './observed-client.ts'
 import { listDigests, listTimestamps, type WrittenBatch } from './written-batch.ts'
 

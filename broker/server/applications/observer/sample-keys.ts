@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import { partitionForKey } from '../../../client/partitioner.ts'
+import { partitionForKey } from '../../../client/index.ts'
 import type { Exchange } from './observed-client.ts'
 import { digestOf, visitRecords, type WrittenBatch } from './written-batch.ts'
 

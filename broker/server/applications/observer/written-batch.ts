@@ -1,10 +1,12 @@
 import { crc32 } from 'node:zlib'
-import type { RecordPlace } from '../../../model/applications/application.ts'
-import { crc32c } from '../../../protocol/crc32c.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { RecordView } from '../../../protocol/record.ts'
-import type { BatchHeader } from '../../../protocol/record-batch.ts'
-import { forEachRecord } from '../../../protocol/record-batch-records.ts'
+import type { RecordPlace } from '../../../model/index.ts'
+import {
+  type BatchHeader,
+  crc32c,
+  forEachRecord,
+  KafkaError,
+  type RecordView,
+} from '../../../protocol/index.ts'
 
 /** A batch of a Produce request. */
 export interface WrittenBatch extends RecordPlace {

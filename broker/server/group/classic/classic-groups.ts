@@ -4,9 +4,8 @@
  *
  * Invariants: every group that is stored in the log is also in memory; a removed group is in the state `Dead`.
  */
-import { assert } from '../../../base/assert.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../../protocol/schema/errors.ts'
+import { assert } from '../../../base/index.ts'
+import { type ErrorName, KafkaError } from '../../../protocol/index.ts'
 import type { Committer, GroupsContext, GroupsOfType, ListedGroup } from '../groups-of-type.ts'
 import { MAX_GROUP_ASSIGNMENT_BYTES, MAX_GROUP_MEMBERS } from '../limits.ts'
 import type { ExpiryRule } from '../offsets.ts'

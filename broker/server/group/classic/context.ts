@@ -1,5 +1,4 @@
-import type { Clock } from '../../../base/clock.ts'
-import type { Logger } from '../../../base/logger.ts'
+import type { Clock, Logger } from '../../../base/index.ts'
 import type { BrokerGroupSettings } from '../../config/broker-settings.ts'
 import type { GroupsContext } from '../groups-of-type.ts'
 import type { ClassicGroup } from './state-machine.ts'

@@ -1,7 +1,7 @@
 /** Handles JoinGroup requests for classic groups. Source: Kafka's classicGroupJoin. */
-import { assertNever } from '../../../base/assert.ts'
+import { assertNever } from '../../../base/index.ts'
 import type { JoinGroupRequest } from '../../../protocol/generated/join-group.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import {
   MAX_GROUP_MEMBERS,
   MAX_GROUP_METADATA_BYTES,

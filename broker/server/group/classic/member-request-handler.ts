@@ -2,11 +2,10 @@
  * Handles SyncGroup, Heartbeat and LeaveGroup requests, and checks that the sender of an OffsetCommit is a member.
  * Source: Kafka's GroupMetadataManager.
  */
-import { assertNever } from '../../../base/assert.ts'
+import { assertNever } from '../../../base/index.ts'
 import type { HeartbeatRequest } from '../../../protocol/generated/heartbeat.ts'
 import type { SyncGroupRequest } from '../../../protocol/generated/sync-group.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../../protocol/schema/errors.ts'
+import { type ErrorName, KafkaError } from '../../../protocol/index.ts'
 import type { Committer } from '../groups-of-type.ts'
 import type { ClassicContext } from './context.ts'
 import { type ClassicMember, type SyncResponse, syncError, UNKNOWN_MEMBER_ID } from './member.ts'

@@ -1,9 +1,8 @@
 /** A member of a classic group, with its pending JoinGroup and SyncGroup responses. */
-import type { CancelTimer } from '../../../base/clock.ts'
+import type { CancelTimer } from '../../../base/index.ts'
 import type { JoinGroupResponseInput } from '../../../protocol/generated/join-group.ts'
 import type { SyncGroupResponseInput } from '../../../protocol/generated/sync-group.ts'
-import { errorCode } from '../../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../../protocol/schema/errors.ts'
+import { type ErrorName, errorCode } from '../../../protocol/index.ts'
 import type { PendingResponse } from './pending-response.ts'
 
 /**

@@ -2,10 +2,8 @@
  * Runs the rebalances and all timers of classic groups. Only `prepare` starts a rebalance, and only
  * `#completeJoinPhase` ends the join phase. Source: the classic group code in Kafka's GroupMetadataManager.
  */
-import { assert } from '../../../base/assert.ts'
-import { describeError } from '../../../base/logger.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../../protocol/schema/errors.ts'
+import { assert, describeError } from '../../../base/index.ts'
+import { type ErrorName, KafkaError } from '../../../protocol/index.ts'
 import { NEW_MEMBER_JOIN_TIMEOUT_MS } from '../limits.ts'
 import type { ClassicContext } from './context.ts'
 import { type ClassicMember, type JoinResponse, syncError } from './member.ts'

@@ -6,10 +6,8 @@
  * members; JoinGroup requests are pending only in the join phase of a rebalance, and SyncGroup requests only in the
  * sync phase. Source: Kafka's ClassicGroup.
  */
-import { assert } from '../../../base/assert.ts'
-import type { CancelTimer } from '../../../base/clock.ts'
-import { decodeSubscribedTopics } from '../../../protocol/consumer-protocol.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { assert, type CancelTimer } from '../../../base/index.ts'
+import { decodeSubscribedTopics, KafkaError } from '../../../protocol/index.ts'
 import type { StoredGroup } from '../records.ts'
 import { ClassicMember, joinError, type MemberConfig, type MemberProtocol, syncError } from './member.ts'
 

@@ -4,12 +4,11 @@
  * SyncGroup response. Heartbeat returns REBALANCE_IN_PROGRESS when the member must join again. The group has no leader,
  * and no request waits for other members. Source: KIP-848, Kafka's classicGroupJoinToConsumerGroup and similar methods.
  */
-import { decodeConsumerSubscription } from '../../../protocol/consumer-protocol.ts'
+
 import type { HeartbeatRequest } from '../../../protocol/generated/heartbeat.ts'
 import type { JoinGroupRequest } from '../../../protocol/generated/join-group.ts'
 import type { SyncGroupRequest } from '../../../protocol/generated/sync-group.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../../protocol/schema/errors.ts'
+import { decodeConsumerSubscription, type ErrorName, KafkaError } from '../../../protocol/index.ts'
 import type { JoiningClient } from '../classic/join.ts'
 import { type JoinResponse, joinError, type SyncResponse, UNKNOWN_MEMBER_ID } from '../classic/member.ts'
 import type { LeavingMember } from '../classic/member-request-handler.ts'

@@ -6,8 +6,8 @@
  * group exists. Source: Kafka's ConsumerGroup.
  */
 
-import { assert, assertNever } from '../../../base/assert.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { assert, assertNever } from '../../../base/index.ts'
+import type { Uuid } from '../../../protocol/index.ts'
 import { type Assignment, assignmentFromList, NO_PARTITIONS } from '../modern/assignment.ts'
 import { INITIAL_GROUP_EPOCH } from '../modern/membership.ts'
 import type { ConsumerRecord } from './consumer-records.ts'

@@ -6,8 +6,8 @@
  * Invariants: the stored state changes only by replay; every member has a session timer.
  */
 
-import type { CancelTimer } from '../../../base/clock.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import type { CancelTimer } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { ClassicGroups } from '../classic/classic-groups.ts'
 import type { ClassicGroup } from '../classic/state-machine.ts'
 import type { Committer, GroupsContext, GroupsOfType, OffsetFetcher } from '../groups-of-type.ts'

@@ -5,7 +5,7 @@ import type {
   ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatResponseInput,
 } from '../../../protocol/generated/consumer-group-heartbeat.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { ClassicGroups } from '../classic/classic-groups.ts'
 import type { ClassicGroup } from '../classic/state-machine.ts'
 import { toTopicPartitions } from '../modern/assignment.ts'

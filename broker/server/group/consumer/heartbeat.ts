@@ -4,7 +4,7 @@
  */
 
 import type { ConsumerGroupHeartbeatRequest } from '../../../protocol/generated/consumer-group-heartbeat.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { MAX_GROUP_METADATA_BYTES, MAX_MEMBER_METADATA_BYTES, MAX_NAME_LENGTH } from '../limits.ts'
 import { type Assignment, assignmentFromList, isSameAssignment, isSubset } from '../modern/assignment.ts'
 import { type GroupClient, JOIN_EPOCH, LEAVE_EPOCH, unknownMemberError } from '../modern/membership.ts'

@@ -7,9 +7,9 @@ import {
   decodeConsumerAssignment,
   decodeConsumerSubscription,
   encodeConsumerAssignment,
-} from '../../../protocol/consumer-protocol.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+  KafkaError,
+  type Uuid,
+} from '../../../protocol/index.ts'
 import type { BrokerGroupSettings } from '../../config/broker-settings.ts'
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import { ClassicMember } from '../classic/member.ts'

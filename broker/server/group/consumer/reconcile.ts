@@ -3,8 +3,8 @@
  * partitions. It receives a new partition only if no other member owns it. The functions are pure. Source:
  * KIP-848, Kafka's CurrentAssignmentBuilder.
  */
-import { assert, assertNever } from '../../../base/assert.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { assert, assertNever } from '../../../base/index.ts'
+import type { Uuid } from '../../../protocol/index.ts'
 import {
   type Assignment,
   difference,

@@ -1,6 +1,6 @@
 /** Decides how a changed regular expression affects the group. The functions are pure. */
 
-import { isSameSet } from '../../../base/compare.ts'
+import { isSameSet } from '../../../base/index.ts'
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import { type ConsumerGroup, countSubscribersByTopic } from './consumer-group.ts'
 import type { ConsumerRecord } from './consumer-records.ts'

@@ -3,10 +3,8 @@
  * that the broker can serve other requests. If an expression exceeds the time limit, it is treated as matching no
  * topics.
  */
-import { runInSlices } from '../../../base/background-work.ts'
-import type { CancelTimer, Clock } from '../../../base/clock.ts'
-import { describeError, type Logger } from '../../../base/logger.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { type CancelTimer, type Clock, describeError, type Logger, runInSlices } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { MAX_REGEX_LOOKUP_MS, MAX_REGEX_MATCH_MS } from '../limits.ts'
 import { compileTopicRegex } from './topic-regex.ts'
 

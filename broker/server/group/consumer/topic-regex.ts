@@ -7,7 +7,7 @@
  * accepts newer Unicode script names in `\p{…}`.
  */
 import { RE2JS, RE2JSSyntaxException } from 're2js'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { MAX_REGEX_INSTRUCTIONS, MAX_REGEX_LENGTH } from '../limits.ts'
 
 /** A compiled expression. */

@@ -1,5 +1,5 @@
 /** Sets of partitions by topic id, for the members of consumer and share groups. */
-import type { Uuid } from '../../../protocol/reader.ts'
+import type { Uuid } from '../../../protocol/index.ts'
 
 /** Partitions by topic id. Every topic has at least one partition. Immutable. */
 export type Assignment = ReadonlyMap<Uuid, ReadonlySet<number>>

@@ -1,4 +1,4 @@
-import type { CancelTimer, Clock } from '../../../base/clock.ts'
+import type { CancelTimer, Clock } from '../../../base/index.ts'
 
 /**
  * The event that a timer waits for: a heartbeat (`session`), the revocation of partitions (`rebalance`), a JoinGroup

@@ -1,5 +1,5 @@
 /** Rules that apply to members of consumer groups and of share groups. */
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { MAX_GROUP_MEMBERS } from '../limits.ts'
 
 /** The member epoch that a client sends in a heartbeat to join a group. */

@@ -1,4 +1,4 @@
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import type { GroupsContext, GroupsOfType, ListedGroup } from '../groups-of-type.ts'
 import { MemberTimers } from './member-timers.ts'
 

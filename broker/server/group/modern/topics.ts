@@ -1,6 +1,6 @@
 /** Looks up the subscribed topics of consumer and share groups in the metadata image. */
 
-import type { Uuid } from '../../../protocol/reader.ts'
+import type { Uuid } from '../../../protocol/index.ts'
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import type { TopicImage } from '../../metadata/topics.ts'
 import { type Assignment, toTopicPartitions } from './assignment.ts'

@@ -2,10 +2,9 @@
  * Processes a ShareGroupHeartbeat request: returns the records and the response, without side effects. Source: KIP-932.
  */
 
-import { isSameList } from '../../../base/compare.ts'
+import { isSameList } from '../../../base/index.ts'
 import type { ShareGroupHeartbeatRequest } from '../../../protocol/generated/share-group-heartbeat.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { KafkaError, type Uuid } from '../../../protocol/index.ts'
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import {
   type Assignment,

@@ -2,7 +2,7 @@
  * The stored state of one share group: members, target and current assignments, and the partitions whose share state is
  * initialized. Only `replay` changes this state.
  */
-import type { Uuid } from '../../../protocol/reader.ts'
+import type { Uuid } from '../../../protocol/index.ts'
 import { type Assignment, assignmentFromList, NO_PARTITIONS } from '../modern/assignment.ts'
 import { INITIAL_GROUP_EPOCH, JOIN_EPOCH } from '../modern/membership.ts'
 import type { ShareRecord } from './share-records.ts'

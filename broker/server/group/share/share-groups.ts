@@ -5,8 +5,8 @@
  * Invariants: the stored state changes only by replay; every member has a session timer; only partitions with share
  * state are assigned.
  */
-import { describeError } from '../../../base/logger.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { describeError } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { ShareStateStore } from '../../share/state-store.ts'
 import type { GroupsContext, GroupsOfType } from '../groups-of-type.ts'
 import { FENCE_RETRY_BACKOFF_MS } from '../limits.ts'

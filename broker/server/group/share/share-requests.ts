@@ -8,8 +8,7 @@ import type {
   ShareGroupHeartbeatRequest,
   ShareGroupHeartbeatResponseInput,
 } from '../../../protocol/generated/share-group-heartbeat.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { type Uuid, ZERO_UUID } from '../../../protocol/reader.ts'
+import { KafkaError, type Uuid, ZERO_UUID } from '../../../protocol/index.ts'
 import {
   assignmentFromList,
   difference,

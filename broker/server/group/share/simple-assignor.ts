@@ -7,8 +7,8 @@
  * different topics.
  */
 
-import { isSameSet } from '../../../base/compare.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { isSameSet } from '../../../base/index.ts'
+import type { Uuid } from '../../../protocol/index.ts'
 import { type Assignment, assignmentFromList, hasPartition, NO_PARTITIONS } from '../modern/assignment.ts'
 import type { TopicPartition } from '../modern/assignors/assignor.ts'
 

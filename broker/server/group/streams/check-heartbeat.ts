@@ -1,6 +1,6 @@
 /** Validates StreamsGroupHeartbeat requests. */
 import type { StreamsGroupHeartbeatRequest } from '../../../protocol/generated/streams-group-heartbeat.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { STATIC_LEAVE_EPOCH } from '../consumer/member.ts'
 import { MAX_MEMBER_METADATA_BYTES, MAX_NAME_LENGTH, MAX_TOPOLOGY_TOPICS } from '../limits.ts'
 import { JOIN_EPOCH, unknownMemberError } from '../modern/membership.ts'

@@ -1,4 +1,4 @@
-import { crc32c } from '../../../protocol/crc32c.ts'
+import { crc32c } from '../../../protocol/index.ts'
 import type { StreamsGroup } from './streams-group.ts'
 import { type TaskId, type TaskList, type Tasks, toLists } from './tasks.ts'
 import { inputsOf, type TopologyPlan } from './topology.ts'

@@ -2,7 +2,7 @@
  * Computes the target assignment of a Streams group. The members' numbers of active tasks differ by at most one. Within
  * that rule, a task stays with its member, or moves to a process that has its state. No process gets a task twice.
  */
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import { parseTaskId, type TaskId, type Tasks } from './tasks.ts'
 
 /** A member, with its previous target. */

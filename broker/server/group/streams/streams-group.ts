@@ -1,5 +1,5 @@
 /** The stored state of one Streams group. Only `replay` changes it, and compaction can leave its records in any order. */
-import { assertNever } from '../../../base/assert.ts'
+import { assertNever } from '../../../base/index.ts'
 import type { StreamsGroupMemberMetadataValue } from '../../../protocol/generated/streams-group-member-metadata-value.ts'
 import type { StreamsGroupMetadataValue } from '../../../protocol/generated/streams-group-metadata-value.ts'
 import { fromStoredProgress, MEMBER_STATE, type MemberProgress, NO_PROGRESS } from './member-progress.ts'

@@ -2,8 +2,8 @@
  * The Streams groups (KIP-1071) of one shard, with their timers and their rules for offsets. `streams-requests.ts` handles
  * their own requests. Invariants: the stored state changes only by replay; every member has a session timer.
  */
-import { assert } from '../../../base/assert.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { assert } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { Committer, GroupsOfType, OffsetFetcher } from '../groups-of-type.ts'
 import { FENCE_RETRY_BACKOFF_MS } from '../limits.ts'
 import { type TimerOwner } from '../modern/member-timers.ts'

@@ -5,7 +5,7 @@ import type {
   StreamsGroupHeartbeatResponseInput,
 } from '../../../protocol/generated/streams-group-heartbeat.ts'
 import type { StreamsGroupTopologyDescriptionUpdateRequest as DescriptionRequest } from '../../../protocol/generated/streams-group-topology-description-update.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { ClassicGroups } from '../classic/classic-groups.ts'
 import { STATIC_LEAVE_EPOCH } from '../consumer/member.ts'
 import { MAX_MEMBER_METADATA_BYTES } from '../limits.ts'

@@ -1,7 +1,7 @@
 /** Derives the tasks and the internal topics of a topology from the partition counts of its source topics (KIP-1071). */
 import type { CreateTopicsRequestTopicInput } from '../../../protocol/generated/create-topics.ts'
 import type { StreamsGroupTopologyValue } from '../../../protocol/generated/streams-group-topology-value.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 
 /** A topology as its members send it. */
 export type Topology = StreamsGroupTopologyValue

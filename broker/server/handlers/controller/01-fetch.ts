@@ -5,8 +5,7 @@ import {
   type FetchResponsePartitionInput,
   fetch,
 } from '../../../protocol/generated/fetch.ts'
-import { errorCode, KafkaError } from '../../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../../protocol/schema/errors.ts'
+import { type ErrorName, errorCode, KafkaError } from '../../../protocol/index.ts'
 import type { QuorumDriver } from '../../controller/quorum-driver.ts'
 import { METADATA_TOPIC, METADATA_TOPIC_ID } from '../../metadata/metadata-batches.ts'
 import { controllerHandler } from './services.ts'

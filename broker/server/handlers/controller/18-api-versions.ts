@@ -1,4 +1,4 @@
-import { NEWEST_RELEASE } from '../../../model/kafka-releases.ts'
+import { NEWEST_RELEASE } from '../../../model/index.ts'
 import { apiVersions } from '../../../protocol/generated/api-versions.ts'
 import { API_VERSIONS_RANGE, apiVersionsResponse } from '../18-api-versions.ts'
 import { controllerHandler } from './services.ts'

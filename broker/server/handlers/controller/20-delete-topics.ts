@@ -1,5 +1,5 @@
 import { deleteTopics } from '../../../protocol/generated/delete-topics.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { deleteTopics as decide } from '../../controller/topic-commands.ts'
 import { failDeleteTopics } from '../failures.ts'
 import { controllerHandler } from './services.ts'

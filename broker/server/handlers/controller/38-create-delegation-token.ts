@@ -1,5 +1,5 @@
 import { createDelegationToken } from '../../../protocol/generated/create-delegation-token.ts'
-import { parsePrincipal, tokenHmac } from '../../../security/delegation-tokens.ts'
+import { parsePrincipal, tokenHmac } from '../../../security/index.ts'
 import { createToken } from '../../controller/token-commands.ts'
 import { failCreateToken } from '../token-errors.ts'
 import { controllerHandler } from './services.ts'

@@ -1,5 +1,5 @@
 import { vote } from '../../../protocol/generated/vote.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { METADATA_TOPIC } from '../../metadata/metadata-batches.ts'
 import { checkSenderIsVoter } from './quorum-checks.ts'
 import { controllerHandler } from './services.ts'

@@ -1,5 +1,5 @@
 import { beginQuorumEpoch } from '../../../protocol/generated/begin-quorum-epoch.ts'
-import { errorCode, KafkaError } from '../../../protocol/kafka-error.ts'
+import { errorCode, KafkaError } from '../../../protocol/index.ts'
 import { toEpochResponse } from './epoch-response.ts'
 import { checkSenderIsVoter } from './quorum-checks.ts'
 import { controllerHandler } from './services.ts'

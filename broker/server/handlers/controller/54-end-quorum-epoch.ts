@@ -1,5 +1,5 @@
 import { endQuorumEpoch } from '../../../protocol/generated/end-quorum-epoch.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { toEpochResponse } from './epoch-response.ts'
 import { checkSenderIsVoter } from './quorum-checks.ts'
 import { controllerHandler } from './services.ts'

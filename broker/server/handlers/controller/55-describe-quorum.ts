@@ -1,6 +1,5 @@
 import { type DescribeQuorumRequest, describeQuorum } from '../../../protocol/generated/describe-quorum.ts'
-import { errorCode, KafkaError } from '../../../protocol/kafka-error.ts'
-import { ZERO_UUID } from '../../../protocol/reader.ts'
+import { errorCode, KafkaError, ZERO_UUID } from '../../../protocol/index.ts'
 import { METADATA_TOPIC } from '../../metadata/metadata-batches.ts'
 import { controllerHandler } from './services.ts'
 

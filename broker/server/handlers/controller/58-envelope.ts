@@ -1,6 +1,5 @@
-import { encodeForwardedResponse, readForwardedRequest } from '../../../protocol/envelope.ts'
 import { envelope } from '../../../protocol/generated/envelope.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { encodeForwardedResponse, KafkaError, readForwardedRequest } from '../../../protocol/index.ts'
 import { controllerHandler } from './services.ts'
 
 /**

@@ -3,8 +3,7 @@ import {
   type FetchSnapshotResponsePartitionInput,
   fetchSnapshot,
 } from '../../../protocol/generated/fetch-snapshot.ts'
-import { errorCode, KafkaError } from '../../../protocol/kafka-error.ts'
-import type { ErrorName } from '../../../protocol/schema/errors.ts'
+import { type ErrorName, errorCode, KafkaError } from '../../../protocol/index.ts'
 import type { QuorumDriver } from '../../controller/quorum-driver.ts'
 import { METADATA_TOPIC } from '../../metadata/metadata-batches.ts'
 import { findLeadershipError } from './01-fetch.ts'

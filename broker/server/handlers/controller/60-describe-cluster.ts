@@ -1,5 +1,5 @@
 import { describeCluster } from '../../../protocol/generated/describe-cluster.ts'
-import { errorCode } from '../../../protocol/kafka-error.ts'
+import { errorCode } from '../../../protocol/index.ts'
 import { OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts'
 import { controllerHandler } from './services.ts'
 

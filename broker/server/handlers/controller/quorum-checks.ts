@@ -1,4 +1,4 @@
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { Controller } from '../../controller/controller.ts'
 
 /**

@@ -1,5 +1,5 @@
 /** The services that handlers of the controller's listener use. */
-import type { Clock } from '../../../base/clock.ts'
+import type { Clock } from '../../../base/index.ts'
 import type { DelegationTokenSettings } from '../../config/security-settings.ts'
 import type { Controller } from '../../controller/controller.ts'
 import type { TopicCreationSettings } from '../../controller/topic-commands.ts'

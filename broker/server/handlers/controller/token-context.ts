@@ -1,4 +1,4 @@
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { TokenContext } from '../../controller/token-commands.ts'
 import type { RequestContext } from '../handler.ts'
 import type { ControllerServices } from './services.ts'

@@ -1,14 +1,12 @@
 /** Reads the partitions of a fetch plan within the byte limits, and creates the response. */
 
-import { SLICE_MS } from '../../../base/background-work.ts'
-import type { Allocate } from '../../../base/buffer-pool.ts'
+import { type Allocate, SLICE_MS } from '../../../base/index.ts'
 import type {
   FetchResponsePartitionInput,
   FetchResponseTopicInput,
 } from '../../../protocol/generated/fetch.ts'
-import { errorCode, KafkaError } from '../../../protocol/kafka-error.ts'
-import { splitBatches } from '../../../protocol/record-batch.ts'
-import { CLUSTER_RESOURCE_NAME } from '../../../security/acl.ts'
+import { errorCode, KafkaError, splitBatches } from '../../../protocol/index.ts'
+import { CLUSTER_RESOURCE_NAME } from '../../../security/index.ts'
 import { EMPTY_READ_RESULT } from '../../log/segments/segment-reads.ts'
 import type { FollowerFetch } from '../../replication/followers.ts'
 import type { IsolationLevel, Partition } from '../../replication/partition.ts'

@@ -3,13 +3,9 @@
  * responses contain only changes. The number of sessions is limited. If the cache is full, a new session can evict the
  * least recently used session.
  */
-import { assert } from '../../../base/assert.ts'
-import type { Clock } from '../../../base/clock.ts'
-import type { Random } from '../../../base/random.ts'
-import { MINUTE_MS } from '../../../base/units.ts'
+import { assert, type Clock, MINUTE_MS, type Random } from '../../../base/index.ts'
 import type { FetchRequest, FetchRequestPartition } from '../../../protocol/generated/fetch.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { KafkaError, type Uuid } from '../../../protocol/index.ts'
 import { IdlePartitions } from './idle-partitions.ts'
 
 /** Maximum number of partitions per session. The broker creates no session for a request with more partitions. */

@@ -1,5 +1,5 @@
-import { REJECTION_PHRASES } from '../../../model/fixed-phrases.ts'
-import type { KafkaError } from '../../../protocol/kafka-error.ts'
+import { REJECTION_PHRASES } from '../../../model/index.ts'
+import type { KafkaError } from '../../../protocol/index.ts'
 import type { TopicMeterName, TopicMetrics } from '../../metrics/topic-metrics.ts'
 import { recordErrorsOf } from './record-errors.ts'
 

@@ -1,7 +1,5 @@
-import { int64ToJson } from '../../../base/int64.ts'
-import { describeError } from '../../../base/logger.ts'
-import type { KafkaError } from '../../../protocol/kafka-error.ts'
-import { tryReadBatchHeader } from '../../../protocol/record-batch.ts'
+import { describeError, int64ToJson } from '../../../base/index.ts'
+import { type KafkaError, tryReadBatchHeader } from '../../../protocol/index.ts'
 import type { BrokerServices } from '../services.ts'
 
 /** Logs why a batch was rejected, and which producer sent it. */

@@ -1,6 +1,6 @@
 /** Returns the invalid records of a rejected batch, for Produce v8 and later. */
 
-import type { KafkaError } from '../../../protocol/kafka-error.ts'
+import type { KafkaError } from '../../../protocol/index.ts'
 import { InvalidRecordsError } from '../../log/record-checks.ts'
 
 /** Returns the per-record errors, or an empty list if the error affects the whole batch. */

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../base/clock.ts'
-import { type BatchHeader, tryReadBatchHeader } from '../../../protocol/record-batch.ts'
+import type { Clock } from '../../../base/index.ts'
+import { type BatchHeader, tryReadBatchHeader } from '../../../protocol/index.ts'
 import { outOfOrderError, type ProducerChecks } from '../../log/producers/producer-state.ts'
 import { MAX_TOPIC_NAME_LENGTH } from '../../metadata/topic-name.ts'
 

@@ -1,4 +1,4 @@
-import type { SchemaIdOrGuid } from '../../../protocol/schema-frame.ts'
+import type { SchemaIdOrGuid } from '../../../protocol/index.ts'
 
 /** Looks up schemas in the schema registry, for broker-side schema validation. */
 export interface SchemaLookup {

@@ -4,11 +4,15 @@
  */
 
 import type { ProduceRequest } from '../../../protocol/generated/produce.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { RecordView } from '../../../protocol/record.ts'
-import { tryReadBatchHeader } from '../../../protocol/record-batch.ts'
-import { forEachRecord } from '../../../protocol/record-batch-records.ts'
-import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '../../../protocol/schema-frame.ts'
+import {
+  forEachRecord,
+  KafkaError,
+  type RecordView,
+  readSchemaFrame,
+  SCHEMA_HEADERS,
+  type SchemaIdOrGuid,
+  tryReadBatchHeader,
+} from '../../../protocol/index.ts'
 import type { SubjectNameStrategy, TopicSettings } from '../../config/topic-settings.ts'
 import { InvalidRecordsError, type RecordError } from '../../log/record-checks.ts'
 import type { RequestContext } from '../handler.ts'

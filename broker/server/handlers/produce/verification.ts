@@ -1,16 +1,16 @@
 /** Verifies the transaction of a Produce request before the broker appends the batches. */
-import { clampInt64 } from '../../../base/int64.ts'
+import { clampInt64 } from '../../../base/index.ts'
 import type { ProduceRequest } from '../../../protocol/generated/produce.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
 import {
   BATCH_ATTRIBUTES,
   BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
   type BatchHeader,
+  type ErrorName,
+  KafkaError,
   MAGIC_V2,
   tryReadBatchHeader,
-} from '../../../protocol/record-batch.ts'
-import type { ErrorName } from '../../../protocol/schema/errors.ts'
+} from '../../../protocol/index.ts'
 import type { Partition } from '../../replication/partition.ts'
 import type { VerificationResult } from '../../transaction/verifier.ts'
 import type { RequestContext } from '../handler.ts'

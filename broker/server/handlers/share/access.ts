@@ -1,7 +1,6 @@
 /** Checks whether a share group member is authorized to read the topics of its partitions. */
 
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { KafkaError, type Uuid } from '../../../protocol/index.ts'
 import { checkAcknowledgements } from '../../share/acknowledgements.ts'
 import type { AcknowledgeResult, PartitionAcknowledgements } from '../../share/share-service.ts'
 import type { SessionMember } from '../../share/share-sessions.ts'

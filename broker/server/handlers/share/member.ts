@@ -1,7 +1,6 @@
 /** Extracts the member and the partitions from a ShareFetch or ShareAcknowledge request. */
 
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { KafkaError, type Uuid } from '../../../protocol/index.ts'
 import type { AcknowledgementBatch } from '../../share/acknowledgements.ts'
 import type { PartitionAcknowledgements } from '../../share/share-service.ts'
 import { partitionKeyOf, type SessionMember } from '../../share/share-sessions.ts'

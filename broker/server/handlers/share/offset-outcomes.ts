@@ -1,7 +1,6 @@
 /** Helpers that build the responses of the share group offset APIs. */
 
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { KafkaError, type Uuid } from '../../../protocol/index.ts'
 import type { ShareOffsetOutcome } from '../../group/share/share-requests.ts'
 
 /** Throws if the group id is empty. @throws KafkaError INVALID_GROUP_ID. */

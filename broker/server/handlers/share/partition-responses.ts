@@ -1,8 +1,7 @@
 /** Helpers for ShareFetch and ShareAcknowledge responses. They group results by topic and look up leader addresses. */
 
-import { groupBy } from '../../../base/group-by.ts'
-import type { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { groupBy } from '../../../base/index.ts'
+import type { KafkaError, Uuid } from '../../../protocol/index.ts'
 import type { SessionPartition } from '../../share/share-sessions.ts'
 import { endpointOf } from '../03-metadata.ts'
 import type { RequestContext } from '../handler.ts'

@@ -1,7 +1,6 @@
 /** Processes requests that read or change the state of share partitions. Each partition has its own result. */
 
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { Uuid } from '../../../protocol/reader.ts'
+import { KafkaError, type Uuid } from '../../../protocol/index.ts'
 import type { SharePartitionKey } from '../../share/state-store.ts'
 import type { Session } from '../session.ts'
 

@@ -1,16 +1,17 @@
-import { assert } from '../../../base/assert.ts'
-import { addInt64, type Int64, subtractInt64, writeInt64 } from '../../../base/int64.ts'
-import { compress } from '../../../protocol/compression/codec.ts'
-import { RecordCursor, varintSize, writeVarint } from '../../../protocol/record.ts'
+import { addInt64, assert, type Int64, subtractInt64, writeInt64 } from '../../../base/index.ts'
 import {
   BATCH_ATTRIBUTES,
   BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
   BATCH_LOG_OVERHEAD_BYTES,
   type BatchHeader,
+  compress,
   NO_TIMESTAMP,
+  RecordCursor,
+  varintSize,
   writeCrc,
-} from '../../../protocol/record-batch.ts'
+  writeVarint,
+} from '../../../protocol/index.ts'
 
 /**
  * Creates the compacted version of a batch, which has fewer records or only a header. Offsets, epochs, producer id and

@@ -1,6 +1,5 @@
-import type { Int64 } from '../../../base/int64.ts'
-import type { TransactionMarker } from '../../../protocol/control-record.ts'
-import type { BatchHeader } from '../../../protocol/record-batch.ts'
+import type { Int64 } from '../../../base/index.ts'
+import type { BatchHeader, TransactionMarker } from '../../../protocol/index.ts'
 import type { AbortedTransaction } from '../segments/transaction-index.ts'
 
 /**

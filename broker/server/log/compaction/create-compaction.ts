@@ -1,5 +1,4 @@
-import type { Disk } from '../../../base/disk.ts'
-import { describeError, type Logger } from '../../../base/logger.ts'
+import { type Disk, describeError, type Logger } from '../../../base/index.ts'
 import type { FileHandles } from '../file-handles.ts'
 import type { OwningLog } from '../log-types.ts'
 import type { ProducerStates } from '../producers/producer-state.ts'

@@ -1,4 +1,4 @@
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 
 /**
  * 128-bit digests of record keys: SipHash-1-3 with a secret random seed for each compaction pass, so that clients

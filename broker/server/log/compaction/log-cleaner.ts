@@ -1,10 +1,15 @@
-import { runInSlices } from '../../../base/background-work.ts'
-import type { CancelTimer, Clock } from '../../../base/clock.ts'
-import { delay } from '../../../base/clock.ts'
-import { DiskError } from '../../../base/disk.ts'
-import { describeError, type Logger } from '../../../base/logger.ts'
-import { MIB, SECOND_MS } from '../../../base/units.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import {
+  type CancelTimer,
+  type Clock,
+  DiskError,
+  delay,
+  describeError,
+  type Logger,
+  MIB,
+  runInSlices,
+  SECOND_MS,
+} from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { PartitionLog } from '../partition-log.ts'
 import type { Segment } from '../segments/segment.ts'
 import { partitionDirectoryName } from '../segments/segment-names.ts'

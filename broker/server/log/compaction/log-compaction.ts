@@ -1,6 +1,4 @@
-import { assert } from '../../../base/assert.ts'
-import { DiskError } from '../../../base/disk.ts'
-import type { Logger } from '../../../base/logger.ts'
+import { assert, DiskError, type Logger } from '../../../base/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import type { RestoredRecords } from '../restored-records.ts'
 import type { Segment } from '../segments/segment.ts'

@@ -1,5 +1,4 @@
-import { assert } from '../../../base/assert.ts'
-import { MIB } from '../../../base/units.ts'
+import { assert, MIB } from '../../../base/index.ts'
 import { DIGEST_WORDS, KeyHasher } from './key-digest.ts'
 
 /**

@@ -2,8 +2,7 @@
  * Reads and writes the offset checkpoints of a log directory. A checkpoint is written only if it has changed. It is
  * written without an fsync, because a lost checkpoint only makes recovery slower.
  */
-import type { Disk } from '../../../base/disk.ts'
-import type { Logger } from '../../../base/logger.ts'
+import type { Disk, Logger } from '../../../base/index.ts'
 import {
   formatOffsetCheckpoint,
   parseOffsetCheckpoint,

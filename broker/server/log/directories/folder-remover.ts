@@ -1,5 +1,4 @@
-import { runInSlices } from '../../../base/background-work.ts'
-import type { CancelTimer, Clock } from '../../../base/clock.ts'
+import { type CancelTimer, type Clock, runInSlices } from '../../../base/index.ts'
 
 /**
  * Removes the folders of deleted partitions. Works in short time slices, because the removal delay of thousands of

@@ -5,9 +5,8 @@
  * replica. Source: KIP-113.
  */
 
-import { describeError, type Logger } from '../../../base/logger.ts'
-import type { Runtime } from '../../../base/runtime.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { describeError, type Logger, type Runtime } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import { readPartitionMetadata, writePartitionMetadata } from '../checkpoint.ts'
 import type { FileHandles } from '../file-handles.ts'

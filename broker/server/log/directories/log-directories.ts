@@ -7,14 +7,9 @@
  * has failed.
  */
 
-import { assert } from '../../../base/assert.ts'
-import type { DiskError } from '../../../base/disk.ts'
-import { describeError, type Logger } from '../../../base/logger.ts'
-import type { Runtime } from '../../../base/runtime.ts'
-import { MIB } from '../../../base/units.ts'
-import { NO_BROKER_EPOCH } from '../../../model/previous-broker-epoch.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { type Uuid, ZERO_UUID } from '../../../protocol/reader.ts'
+import { assert, type DiskError, describeError, type Logger, MIB, type Runtime } from '../../../base/index.ts'
+import { NO_BROKER_EPOCH } from '../../../model/index.ts'
+import { KafkaError, type Uuid, ZERO_UUID } from '../../../protocol/index.ts'
 import { Timer } from '../../metrics/histogram.ts'
 import { createFaultReportingDisk } from '../fault-reporting-disk.ts'
 import type { PartitionLog } from '../partition-log.ts'

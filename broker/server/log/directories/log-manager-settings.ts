@@ -1,4 +1,4 @@
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../../base/units.ts'
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../../base/index.ts'
 import { DEFAULT_LOG_CLEANER_SETTINGS, type LogCleanerSettings } from '../compaction/log-cleaner.ts'
 
 /**

@@ -1,10 +1,14 @@
-import { assert } from '../../../base/assert.ts'
-import { runInSlices } from '../../../base/background-work.ts'
-import type { CancelTimer } from '../../../base/clock.ts'
-import { DiskError, type DiskSpace } from '../../../base/disk.ts'
-import { describeError, type Logger } from '../../../base/logger.ts'
-import type { Runtime } from '../../../base/runtime.ts'
-import { NO_BROKER_EPOCH } from '../../../model/previous-broker-epoch.ts'
+import {
+  assert,
+  type CancelTimer,
+  DiskError,
+  type DiskSpace,
+  describeError,
+  type Logger,
+  type Runtime,
+  runInSlices,
+} from '../../../base/index.ts'
+import { NO_BROKER_EPOCH } from '../../../model/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import { readPartitionMetadata, readTextIfExists, writePartitionMetadata } from '../checkpoint.ts'
 import { LogCleaner } from '../compaction/log-cleaner.ts'

@@ -1,5 +1,4 @@
-import { decodeMarker } from '../../../protocol/control-record.ts'
-import type { BatchHeader } from '../../../protocol/record-batch.ts'
+import { type BatchHeader, decodeMarker } from '../../../protocol/index.ts'
 import type { ProducedBatch, ProducerStates } from './producer-state.ts'
 
 /**

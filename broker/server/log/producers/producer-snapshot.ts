@@ -1,5 +1,5 @@
-import { readClampedInt64, readInt64, writeInt64 } from '../../../base/int64.ts'
-import { crc32c } from '../../../protocol/crc32c.ts'
+import { readClampedInt64, readInt64, writeInt64 } from '../../../base/index.ts'
+import { crc32c } from '../../../protocol/index.ts'
 import { type ProducerEntry, sequenceAfter } from './producer-state.ts'
 
 /**

@@ -1,8 +1,5 @@
-import { assert } from '../../../base/assert.ts'
-import { type Int64, subtractInt64 } from '../../../base/int64.ts'
-import type { TransactionMarker } from '../../../protocol/control-record.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import type { BatchHeader } from '../../../protocol/record-batch.ts'
+import { assert, type Int64, subtractInt64 } from '../../../base/index.ts'
+import { type BatchHeader, KafkaError, type TransactionMarker } from '../../../protocol/index.ts'
 import type { ProducerStateView } from '../log-types.ts'
 import { type UnverifiedBatch, type VerificationGuard, VerificationStates } from './verification-states.ts'
 

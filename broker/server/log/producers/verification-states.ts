@@ -1,6 +1,5 @@
-import { BoundedCache } from '../../../base/bounded-cache.ts'
-import type { Int64 } from '../../../base/int64.ts'
-import type { BatchHeader } from '../../../protocol/record-batch.ts'
+import { BoundedCache, type Int64 } from '../../../base/index.ts'
+import type { BatchHeader } from '../../../protocol/index.ts'
 
 /**
  * Transaction verification (KIP-890): before the leader appends a transaction's first batch, it asks the transaction

@@ -1,7 +1,5 @@
-import { type Clock, delay } from '../../../base/clock.ts'
-import { type Disk, DiskError } from '../../../base/disk.ts'
-import type { ObjectStore } from '../../../base/object-store.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { type Clock, type Disk, DiskError, delay, type ObjectStore } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { MountGuard } from './mount-guard.ts'
 
 interface FolderServices {

@@ -5,12 +5,8 @@
  * and only after the checkpoint names these copies. A copy is confirmed only if it ends with a batch of this log.
  */
 
-import { assert } from '../../../base/assert.ts'
-import type { Disk } from '../../../base/disk.ts'
-import type { Int64 } from '../../../base/int64.ts'
-import type { Logger } from '../../../base/logger.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { type BatchHeader, tryReadBatchHeader } from '../../../protocol/record-batch.ts'
+import { assert, type Disk, type Int64, type Logger } from '../../../base/index.ts'
+import { type BatchHeader, KafkaError, tryReadBatchHeader } from '../../../protocol/index.ts'
 import { localRetentionOf } from '../../config/log-config.ts'
 import type { LeaderEpochs } from '../leader-epochs.ts'
 import type { OwningLog, TimestampedOffset } from '../log-types.ts'

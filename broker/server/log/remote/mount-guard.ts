@@ -3,8 +3,8 @@
  * folder, so the folder of a cluster must exist once it was used. An empty file in the data of the cluster records that use.
  */
 import { createHash } from 'node:crypto'
-import { type Disk, DiskError } from '../../../base/disk.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { type Disk, DiskError } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 
 interface GuardedPlace {
   readonly root: string

@@ -1,5 +1,4 @@
-import type { Clock } from '../../../base/clock.ts'
-import { KIB, SECOND_MS } from '../../../base/units.ts'
+import { type Clock, KIB, SECOND_MS } from '../../../base/index.ts'
 
 /** Objects that were not used for this long are dropped. */
 const IDLE_MS = 30 * SECOND_MS

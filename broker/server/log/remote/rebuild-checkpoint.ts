@@ -1,4 +1,4 @@
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import type { RemoteCheckpoint } from './remote-checkpoint.ts'
 import { type Manifest, manifestName, type RemoteSegment } from './remote-segment.ts'
 

@@ -3,13 +3,15 @@
  * Without a tiered replica, there is no timer and the store is not opened. See docs/internals/tiered-storage.md.
  */
 
-import { backoffMs } from '../../../base/backoff.ts'
-import type { CancelTimer } from '../../../base/clock.ts'
-import { DiskError } from '../../../base/disk.ts'
-import type { Logger } from '../../../base/logger.ts'
-import type { Runtime } from '../../../base/runtime.ts'
-import { SECOND_MS } from '../../../base/units.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import {
+  backoffMs,
+  type CancelTimer,
+  DiskError,
+  type Logger,
+  type Runtime,
+  SECOND_MS,
+} from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { Meter } from '../../metrics/meter.ts'
 import type { PartitionLog } from '../partition-log.ts'
 import { type LeaderTiers, rebuildCheckpoint } from './rebuild-checkpoint.ts'

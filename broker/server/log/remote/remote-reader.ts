@@ -1,13 +1,14 @@
 /** Reads the remote part of logs, by offset and by timestamp. Every object is checked against its checksum. */
-import { assert } from '../../../base/assert.ts'
-import { allocateUnpooled } from '../../../base/buffer-pool.ts'
-import type { Clock } from '../../../base/clock.ts'
-import { type Int64, int64FromJson, maxInt64 } from '../../../base/int64.ts'
-import { MIB } from '../../../base/units.ts'
-import { crc32c } from '../../../protocol/crc32c.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { readBatchHeader, splitBatches } from '../../../protocol/record-batch.ts'
-import { forEachRecord } from '../../../protocol/record-batch-records.ts'
+import {
+  allocateUnpooled,
+  assert,
+  type Clock,
+  type Int64,
+  int64FromJson,
+  MIB,
+  maxInt64,
+} from '../../../base/index.ts'
+import { crc32c, forEachRecord, KafkaError, readBatchHeader, splitBatches } from '../../../protocol/index.ts'
 import type { ReadOptions, ReadResult, TimestampedOffset } from '../log-types.ts'
 import type { PartitionLog } from '../partition-log.ts'
 import { EMPTY_READ_RESULT } from '../segments/segment-reads.ts'

@@ -1,9 +1,11 @@
-import { AssertionError } from '../../../base/assert.ts'
-import type { Clock } from '../../../base/clock.ts'
-import { describeError } from '../../../base/logger.ts'
-import type { ObjectStore } from '../../../base/object-store.ts'
-import { SECOND_MS } from '../../../base/units.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import {
+  AssertionError,
+  type Clock,
+  describeError,
+  type ObjectStore,
+  SECOND_MS,
+} from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 
 /** Below the default request timeout of clients, so that they receive the error. */
 const CALL_TIMEOUT_MS = 20 * SECOND_MS

@@ -1,9 +1,6 @@
-import { describeError } from '../../../base/logger.ts'
-import type { ObjectStore } from '../../../base/object-store.ts'
-import type { Runtime } from '../../../base/runtime.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { HttpClient } from '../../../system/http/http-client.ts'
-import { awsS3Url, type S3Bucket, type S3Request, signS3Request } from '../../../system/http/s3-request.ts'
+import { describeError, type ObjectStore, type Runtime } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
+import { awsS3Url, HttpClient, type S3Bucket, type S3Request, signS3Request } from '../../../system/index.ts'
 import { MAX_STORED_BATCH_BYTES } from '../segments/batch-walk.ts'
 
 /** A page contains up to 1,000 keys. */

@@ -1,6 +1,5 @@
 /** The format of manifests and of the remote log checkpoint: a line with a version and a checksum, followed by JSON. */
-import { crc32c } from '../../../protocol/crc32c.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { crc32c, KafkaError } from '../../../protocol/index.ts'
 
 const VERSION = 1
 

@@ -1,8 +1,5 @@
-import { type Int64, int64ToJson, maxInt64 } from '../../../base/int64.ts'
-import { MIB } from '../../../base/units.ts'
-import { crc32c } from '../../../protocol/crc32c.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { type BatchHeader, isCrcValid, splitBatches } from '../../../protocol/record-batch.ts'
+import { type Int64, int64ToJson, MIB, maxInt64 } from '../../../base/index.ts'
+import { type BatchHeader, crc32c, isCrcValid, KafkaError, splitBatches } from '../../../protocol/index.ts'
 import type { PartitionLog } from '../partition-log.ts'
 import { readMaxTimestamp } from '../record-times.ts'
 import {

@@ -1,20 +1,19 @@
-import { KIB } from '../../../base/units.ts'
-import { decompress, MAX_DECOMPRESSED_BATCH_BYTES } from '../../../protocol/compression/codec.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import {
-  corruptRecordError,
-  type RecordContext,
-  RecordCursor,
-  RecordView,
-  readRecord,
-} from '../../../protocol/record.ts'
+import { KIB } from '../../../base/index.ts'
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
+  corruptRecordError,
+  decompress,
   isCrcValid,
+  KafkaError,
+  MAX_DECOMPRESSED_BATCH_BYTES,
   MIN_RECORD_BYTES,
+  type RecordContext,
+  RecordCursor,
+  RecordView,
   readBatchHeader,
-} from '../../../protocol/record-batch.ts'
+  readRecord,
+} from '../../../protocol/index.ts'
 import { MAX_STORED_BATCH_BYTES } from './batch-walk.ts'
 import type { Segment } from './segment.ts'
 

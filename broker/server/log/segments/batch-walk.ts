@@ -1,14 +1,13 @@
-import type { DiskFile } from '../../../base/disk.ts'
-import { KIB, MIB } from '../../../base/units.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import { type DiskFile, KIB, MIB } from '../../../base/index.ts'
 import {
   BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
   BATCH_LOG_OVERHEAD_BYTES,
   type BatchHeader,
   isCrcValid,
+  KafkaError,
   readBatchHeader,
-} from '../../../protocol/record-batch.ts'
+} from '../../../protocol/index.ts'
 
 /** Bytes per read when only batch headers are needed. Equal to the default index interval. */
 const HEADER_BUFFER_BYTES = 4 * KIB

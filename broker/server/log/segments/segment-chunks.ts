@@ -1,5 +1,5 @@
-import { assert } from '../../../base/assert.ts'
-import type { BatchHeader } from '../../../protocol/record-batch.ts'
+import { assert } from '../../../base/index.ts'
+import type { BatchHeader } from '../../../protocol/index.ts'
 import { MAX_RELATIVE_OFFSET } from './segment.ts'
 
 /** Consecutive batches that fit into one segment. The positions in `headers` are relative to `bytes`. */

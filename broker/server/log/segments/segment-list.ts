@@ -1,4 +1,4 @@
-import { assert } from '../../../base/assert.ts'
+import { assert } from '../../../base/index.ts'
 import type { Segment } from './segment.ts'
 
 /** The segments of a log, ordered by base offset. The list has at least one segment. The last segment is active. */

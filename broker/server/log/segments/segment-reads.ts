@@ -1,5 +1,5 @@
-import type { Int64 } from '../../../base/int64.ts'
-import { forEachRecord } from '../../../protocol/record-batch-records.ts'
+import type { Int64 } from '../../../base/index.ts'
+import { forEachRecord } from '../../../protocol/index.ts'
 import type { ReadOptions, ReadResult, TimestampedOffset } from '../log-types.ts'
 import type { LocatedBatch, Segment } from './segment.ts'
 

@@ -1,6 +1,5 @@
-import type { Disk } from '../../../base/disk.ts'
-import type { Logger } from '../../../base/logger.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
+import type { Disk, Logger } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
 import { walkHeaders } from './batch-walk.ts'
 import { SEGMENT_FILE_KINDS } from './segment.ts'
 import {

@@ -1,10 +1,13 @@
-import { assert } from '../../../base/assert.ts'
-import { allocateUnpooled } from '../../../base/buffer-pool.ts'
-import type { Disk } from '../../../base/disk.ts'
-import { type Int64, maxInt64, subtractInt64 } from '../../../base/int64.ts'
-import { KIB } from '../../../base/units.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { BATCH_HEADER_BYTES, type BatchHeader, readBatchHeader } from '../../../protocol/record-batch.ts'
+import {
+  allocateUnpooled,
+  assert,
+  type Disk,
+  type Int64,
+  KIB,
+  maxInt64,
+  subtractInt64,
+} from '../../../base/index.ts'
+import { BATCH_HEADER_BYTES, type BatchHeader, KafkaError, readBatchHeader } from '../../../protocol/index.ts'
 import type { FileHandles } from '../file-handles.ts'
 import { readMaxTimestamp } from '../record-times.ts'
 import { findCutOffBatch, scanBatches, walkHeaders } from './batch-walk.ts'

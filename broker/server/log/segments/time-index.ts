@@ -1,5 +1,4 @@
-import { assert } from '../../../base/assert.ts'
-import { type Int64, readInt64, writeInt64 } from '../../../base/int64.ts'
+import { assert, type Int64, readInt64, writeInt64 } from '../../../base/index.ts'
 import type { FileHandles } from '../file-handles.ts'
 import { IndexFile } from './index-file.ts'
 

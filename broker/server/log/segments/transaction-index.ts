@@ -1,5 +1,4 @@
-import type { Disk } from '../../../base/disk.ts'
-import { type Int64, readClampedInt64, readInt64, writeInt64 } from '../../../base/int64.ts'
+import { type Disk, type Int64, readClampedInt64, readInt64, writeInt64 } from '../../../base/index.ts'
 import type { FileHandles } from '../file-handles.ts'
 import { parseSegmentFileName, segmentFileName } from './segment-names.ts'
 

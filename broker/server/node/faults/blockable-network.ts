@@ -5,14 +5,14 @@
  * When the network partition ends, connections that have lost data are closed.
  */
 
-import type { Clock } from '../../../base/clock.ts'
-import { ForwardingConnection } from '../../../base/forwarding-connection.ts'
 import {
+  type Clock,
   type ConnectionHandler,
+  ForwardingConnection,
   type Network,
   type NetworkConnection,
   NetworkError,
-} from '../../../base/network.ts'
+} from '../../../base/index.ts'
 
 /** A network whose connections to some ports can be blocked. */
 export class BlockableNetwork implements Network {

@@ -3,9 +3,14 @@
  * directions of the connections that it has opened, so a round trip takes twice the delay. Bytes keep their order, also
  * when the delay changes.
  */
-import type { CancelTimer, Clock } from '../../../base/clock.ts'
-import type { ConnectionHandler, Network, NetworkConnection } from '../../../base/network.ts'
-import { MIB } from '../../../base/units.ts'
+import {
+  type CancelTimer,
+  type Clock,
+  type ConnectionHandler,
+  MIB,
+  type Network,
+  type NetworkConnection,
+} from '../../../base/index.ts'
 
 /** Maximum bytes in flight in each direction of a connection. Like a TCP window, it limits the throughput. */
 export const WINDOW_BYTES = 16 * MIB

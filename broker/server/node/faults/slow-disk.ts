@@ -2,9 +2,7 @@
  * A disk with additional latency for each write and flush. Synchronous writes block the thread for that time, as a slow
  * device would.
  */
-import type { Clock } from '../../../base/clock.ts'
-import { delay } from '../../../base/clock.ts'
-import type { Disk, DiskFile } from '../../../base/disk.ts'
+import { type Clock, type Disk, type DiskFile, delay } from '../../../base/index.ts'
 
 /** The options of `createSlowDisk`. */
 export interface SlowDiskOptions {

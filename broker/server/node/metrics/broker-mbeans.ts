@@ -1,5 +1,5 @@
 /** The MBeans of the broker role. Their names match the "Monitoring" section of the Kafka documentation. */
-import { SECOND_MS } from '../../../base/units.ts'
+import { SECOND_MS } from '../../../base/index.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
 import type { LogCleaner } from '../../log/compaction/log-cleaner.ts'
 import { featureLevel } from '../../metadata/features.ts'

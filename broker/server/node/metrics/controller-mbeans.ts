@@ -1,5 +1,5 @@
 /** The MBeans of the controller role and of the metadata quorum. */
-import type { Clock } from '../../../base/clock.ts'
+import type { Clock } from '../../../base/index.ts'
 import type { Controller } from '../../controller/controller.ts'
 import { NO_LEADER, type PartitionImage } from '../../metadata/topics.ts'
 import type { NodeMBeans } from './node-mbeans.ts'

@@ -1,8 +1,10 @@
 /** Tests the MBeans of a real cluster under a known load. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { silentLogger } from '../../../base/logger.ts'
-import { KafkaClient, type RunningCluster, systemRuntime } from '../../../index.ts'
+import { KafkaClient } from '../../../client/index.ts'
+import type { RunningCluster } from '../../../launch/index.ts'
 import { type HttpServer, openHttpServer } from '../../../system/http/http-server.ts'
+import { systemRuntime } from '../../../system/index.ts'
 import { startTestCluster } from '../../../testing/start-test-cluster.ts'
 import { scaleTimeout } from '../../../testing/time-limits.ts'
 

@@ -1,14 +1,17 @@
 /** Serves the MBeans of a node on 127.0.0.1 for Prometheus and Jolokia clients, and pushes them with OTLP. */
 
-import type { Clock } from '../../../base/clock.ts'
-import { describeError, type Logger } from '../../../base/logger.ts'
-import { SECOND_MS } from '../../../base/units.ts'
-import { basicAuthorization, HttpClient } from '../../../system/http/http-client.ts'
-import { HttpError } from '../../../system/http/http-error.ts'
-import { jsonReply } from '../../../system/http/http-reply.ts'
-import type { HttpRoute } from '../../../system/http/http-routes.ts'
-import { type HttpServer, isSameSecret, openHttpServer } from '../../../system/http/http-server.ts'
-import { tcpNetwork } from '../../../system/runtime/node-network.ts'
+import { type Clock, describeError, type Logger, SECOND_MS } from '../../../base/index.ts'
+import {
+  basicAuthorization,
+  HttpClient,
+  HttpError,
+  type HttpRoute,
+  type HttpServer,
+  isSameSecret,
+  jsonReply,
+  openHttpServer,
+  tcpNetwork,
+} from '../../../system/index.ts'
 import { parseJolokiaPath, respondToJolokia } from '../../metrics/jolokia.ts'
 import type { MBeanRegistry } from '../../metrics/mbean-registry.ts'
 import type { Properties } from '../../metrics/object-name.ts'

@@ -1,8 +1,7 @@
 /** Calculates per-second rates from the counters of a node, and reports them to the supervisor. */
 import { performance } from 'node:perf_hooks'
 import v8 from 'node:v8'
-import type { CancelTimer } from '../../../base/clock.ts'
-import { SECOND_MS } from '../../../base/units.ts'
+import { type CancelTimer, SECOND_MS } from '../../../base/index.ts'
 import type { NodeMetrics } from '../../cluster/control-messages.ts'
 import type { RunningNode } from '../node-options.ts'
 import type { RunningClock } from '../running-clock.ts'

@@ -1,10 +1,8 @@
 /** The MBeans that every node has: requests, listeners, heap, garbage collection and event loop. */
 import { constants, PerformanceObserver, performance } from 'node:perf_hooks'
 import v8 from 'node:v8'
-import type { Clock } from '../../../base/clock.ts'
-import { fieldsOf } from '../../../base/objects.ts'
-import { SECOND_MS } from '../../../base/units.ts'
-import { errorNameOf } from '../../../protocol/kafka-error.ts'
+import { type Clock, fieldsOf, SECOND_MS } from '../../../base/index.ts'
+import { errorNameOf } from '../../../protocol/index.ts'
 import { Histogram } from '../../metrics/histogram.ts'
 import { MBeanRegistry } from '../../metrics/mbean-registry.ts'
 import { Meter } from '../../metrics/meter.ts'

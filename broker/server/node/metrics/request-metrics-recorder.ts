@@ -1,6 +1,6 @@
-import type { AnyApiCodec } from '../../../protocol/codec.ts'
 import { type FetchRequest, type FetchResponseInput, fetch } from '../../../protocol/generated/fetch.ts'
 import { type ProduceResponseInput, produce } from '../../../protocol/generated/produce.ts'
+import type { AnyApiCodec } from '../../../protocol/index.ts'
 import { followerOf } from '../../handlers/01-fetch.ts'
 import type { ApiMetrics, RequestMetrics, RequestTimes } from '../../metrics/request-metrics.ts'
 import type { Response } from '../../net/server-connection.ts'

@@ -3,11 +3,9 @@
  * record with a `count` field. Requests never wait for the audit log. If decisions cannot be written, the broker logs a
  * warning.
  */
-import { describeError, type Logger } from '../../../base/logger.ts'
-import type { Runtime } from '../../../base/runtime.ts'
-import { SECOND_MS } from '../../../base/units.ts'
-import { KafkaClient } from '../../../client/kafka-client.ts'
-import type { AuditEvent, AuditListener } from '../../../security/access-control.ts'
+import { describeError, type Logger, type Runtime, SECOND_MS } from '../../../base/index.ts'
+import { KafkaClient } from '../../../client/index.ts'
+import type { AuditEvent, AuditListener } from '../../../security/index.ts'
 
 const AUDIT_TOPIC = '_audit_log'
 const FLUSH_DELAY_MS = SECOND_MS

@@ -6,16 +6,15 @@ import { randomBytes, X509Certificate } from 'node:crypto'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { isIpAddress } from '../../../base/ip-address.ts'
-import { DAY_MS } from '../../../base/units.ts'
+import { DAY_MS, isIpAddress } from '../../../base/index.ts'
 import {
   type CertificateWithKey,
   createAuthority,
   createCertificate,
   toKeyStore,
-} from '../../../security/certificates.ts'
-import { toTrustStore } from '../../../security/trust-store.ts'
-import { replaceFileSync } from '../../../system/files/replace-file.ts'
+  toTrustStore,
+} from '../../../security/index.ts'
+import { replaceFileSync } from '../../../system/index.ts'
 import { SECURITY_FOLDER } from '../../cluster/data-directory.ts'
 import type { ClusterSecurity, ScramUser, SecurityProtocol } from '../../cluster/node-security.ts'
 import type { ListenerLayout } from '../listener-layout.ts'

@@ -1,4 +1,4 @@
-import { TimeLimitError, TimeLimiter } from '../../../system/threads/time-limit.ts'
+import { TimeLimitError, TimeLimiter } from '../../../system/index.ts'
 
 const RULE_LIMIT_MS = 1_000
 

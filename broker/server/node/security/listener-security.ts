@@ -1,20 +1,23 @@
 /** Creates the security settings of listeners from the options and configs of a node. */
 
-import { assert } from '../../../base/assert.ts'
-import type { Clock } from '../../../base/clock.ts'
-import type { Logger } from '../../../base/logger.ts'
-import type { TlsServerOptions } from '../../../base/network.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { AccessControl, type AuditListener } from '../../../security/access-control.ts'
-import { scramUserForToken } from '../../../security/delegation-tokens.ts'
-import { parseNameRules } from '../../../security/kerberos/name-rules.ts'
-import { parsePrincipalMapping } from '../../../security/principal-mapping.ts'
-import { gssapiMechanism } from '../../../security/sasl/gssapi.ts'
-import type { SaslMechanism, SaslMechanisms } from '../../../security/sasl/mechanism.ts'
-import { oauthBearerMechanism } from '../../../security/sasl/oauthbearer.ts'
-import { plainMechanism } from '../../../security/sasl/plain.ts'
-import { readPlainUsers } from '../../../security/sasl/plain-users.ts'
-import { type FindScramUser, SCRAM_MECHANISMS, scramMechanism } from '../../../security/sasl/scram.ts'
+import { assert, type Clock, type Logger, type TlsServerOptions } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
+import {
+  AccessControl,
+  type AuditListener,
+  type FindScramUser,
+  gssapiMechanism,
+  oauthBearerMechanism,
+  parseNameRules,
+  parsePrincipalMapping,
+  plainMechanism,
+  readPlainUsers,
+  type SaslMechanism,
+  type SaslMechanisms,
+  SCRAM_MECHANISMS,
+  scramMechanism,
+  scramUserForToken,
+} from '../../../security/index.ts'
 import {
   INTERNAL_LISTENER,
   type ListenerSettings,

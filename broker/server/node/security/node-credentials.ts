@@ -1,8 +1,8 @@
 /** The credentials that a node uses for its own connections, and the credentials of the configured users. */
-import type { Runtime } from '../../../base/runtime.ts'
-import { type ClientAccess, createSecuredNetwork } from '../../../client/connection/secured-network.ts'
+import type { Runtime } from '../../../base/index.ts'
+import { type ClientAccess, createSecuredNetwork } from '../../../client/index.ts'
 import type { UserScramCredentialRecord } from '../../../protocol/generated/user-scram-credential-record.ts'
-import { createScramCredential, SCRAM_MECHANISMS, type ScramName } from '../../../security/sasl/scram.ts'
+import { createScramCredential, SCRAM_MECHANISMS, type ScramName } from '../../../security/index.ts'
 import { type ScramUser, usesSasl, usesTls } from '../../cluster/node-security.ts'
 import { securitySettingsFrom } from '../../config/security-settings.ts'
 import type { NodeOptions } from '../node-options.ts'

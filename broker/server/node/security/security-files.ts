@@ -1,11 +1,16 @@
 /** Reads security files: key stores, trust stores and OAuth verification keys. */
 import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { TlsIdentity } from '../../../base/network.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
-import { readKeytab, type ServiceKey } from '../../../security/kerberos/read-keytab.ts'
-import { KeyStoreError, readKeyStore, readTrustStore } from '../../../security/key-store.ts'
-import type { TokenKeys } from '../../../security/sasl/oauthbearer.ts'
+import type { TlsIdentity } from '../../../base/index.ts'
+import { KafkaError } from '../../../protocol/index.ts'
+import {
+  KeyStoreError,
+  readKeyStore,
+  readKeytab,
+  readTrustStore,
+  type ServiceKey,
+  type TokenKeys,
+} from '../../../security/index.ts'
 import type { BrokerSecuritySettings, OAuthSettings } from '../../config/security-settings.ts'
 
 /** Reads the key and the certificates of a node from PEM, PKCS #12 or JKS files. @throws KafkaError INVALID_CONFIG. */

@@ -1,7 +1,5 @@
 /** Reloads the certificates of a listener when their files change. Open connections keep the previous certificate. */
-import type { CancelTimer, Clock } from '../../../base/clock.ts'
-import { describeError, type Logger } from '../../../base/logger.ts'
-import { SECOND_MS } from '../../../base/units.ts'
+import { type CancelTimer, type Clock, describeError, type Logger, SECOND_MS } from '../../../base/index.ts'
 import {
   type ListenerSettings,
   type NodeListener,

@@ -1,4 +1,4 @@
-import type { Admin, TopicPartition } from '../../../client/library.ts'
+import type { Admin, TopicPartition } from '../../../client/index.ts'
 import { EVENTS, PARTITIONS, SCRATCH } from '../scenario.ts'
 import { scratchTopic } from '../set-up.ts'
 import { attempt } from '../workloads/client-machine.ts'

@@ -1,5 +1,5 @@
 /** Runs a client application. As under a process manager, an application that fails or is killed starts again. */
-import type { KafkaClient } from '../../../client/library.ts'
+import type { KafkaClient } from '../../../client/index.ts'
 import { KafkaError } from '../../../protocol/kafka-error.ts'
 import type { SimulatedCluster } from '../simulated-cluster.ts'
 import type { Dice } from '../world/dice.ts'

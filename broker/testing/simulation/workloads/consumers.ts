@@ -1,5 +1,5 @@
 /** Consumers with assigned partitions and in a classic group. Each record that they receive is checked. */
-import type { ConsumerRecord, Isolation } from '../../../client/library.ts'
+import type { ConsumerRecord, Isolation } from '../../../client/index.ts'
 import { EVENTS, PARTITIONS } from '../scenario.ts'
 import type { SimulatedCluster } from '../simulated-cluster.ts'
 import { type Application, attempt, type Workload } from './client-machine.ts'

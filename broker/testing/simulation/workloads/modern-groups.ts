@@ -3,7 +3,7 @@
  * protocol, so these members send the requests themselves.
  */
 import { throwIfError } from '../../../client/failures.ts'
-import type { KafkaClient } from '../../../client/library.ts'
+import type { KafkaClient } from '../../../client/index.ts'
 import { consumerGroupHeartbeat } from '../../../protocol/generated/consumer-group-heartbeat.ts'
 import { findCoordinator } from '../../../protocol/generated/find-coordinator.ts'
 import { offsetCommit } from '../../../protocol/generated/offset-commit.ts'

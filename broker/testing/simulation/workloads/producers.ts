@@ -1,6 +1,6 @@
 /** Producers without transactions. Each value is `session:number`, so the log shows duplicates and reordering. */
 import { assert } from '../../../base/assert.ts'
-import type { ProducerRecord, SentRecord } from '../../../client/library.ts'
+import type { ProducerRecord, SentRecord } from '../../../client/index.ts'
 import { DENIED, EVENTS, PARTITIONS, SCRATCH } from '../scenario.ts'
 import type { SimulatedCluster } from '../simulated-cluster.ts'
 import type { Dice } from '../world/dice.ts'

@@ -8,7 +8,7 @@
  */
 
 import { createHash, randomBytes } from 'node:crypto'
-import { listSecretParts } from '#broker/data/text/config-secrets'
+import { listSecretParts } from '#broker/data'
 import { hideSecrets } from '#broker/ecosystem/connect/index'
 import { AppError } from '#contract/errors'
 import { type ConnectorConfig, OWN_WORKER } from '#contract/kafka/connect'

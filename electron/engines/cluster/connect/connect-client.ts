@@ -1,15 +1,18 @@
 /** A client for the REST API of Kafka Connect. Java workers and the built-in runtime share it. */
 
 import { z } from 'zod'
-import { systemRuntime } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { type ConnectAbility, findConnectLack } from '#broker/client/abilities'
-import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
-import { asSentence } from '#broker/data/text/sentence'
+import { BoundedCache } from '#broker/base'
+import { type ConnectAbility, findConnectLack } from '#broker/client'
+import { asSentence, getJsonProperty, parseJsonNode } from '#broker/data'
 import { APP_TOKEN_HEADER } from '#broker/ecosystem/connect/index'
-import type { HttpEndpoint, HttpResponse } from '#broker/system/http/http-client'
-import { ServiceClient, type ServiceRequest } from '#broker/system/http/service-client'
-import type { ServiceError } from '#broker/system/http/service-error'
+import {
+  type HttpEndpoint,
+  type HttpResponse,
+  ServiceClient,
+  type ServiceError,
+  type ServiceRequest,
+  systemRuntime,
+} from '#broker/system'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import type { ConnectorConfig, ConnectorOffset, ConnectWorker } from '#contract/kafka/connect'
 import { fromServiceError } from '../../../runtime/service-failure.ts'

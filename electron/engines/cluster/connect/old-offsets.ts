@@ -1,7 +1,8 @@
 /** Finds out whether a new connector would continue at the offsets of a deleted connector. */
 import { z } from 'zod'
-import { type KafkaClient, KafkaError } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { hasGroupOffsets } from '#broker/ecosystem/connect/index'
+import { KafkaError } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { ConnectorConfig } from '#contract/kafka/connect'
 import type { ConnectClient } from './connect-client.ts'

@@ -1,7 +1,7 @@
 /** Batches that follow each other in a log, as the broker has sent them. */
-import type { BatchHeader, FetchedPartition } from '#broker'
-import { AbortedTransactionFilter } from '#broker/protocol/aborted-transactions'
-import { isCrcValid, readBatchHeader } from '#broker/protocol/record-batch'
+
+import type { FetchedPartition } from '#broker/client'
+import { AbortedTransactionFilter, type BatchHeader, isCrcValid, readBatchHeader } from '#broker/protocol'
 
 export interface BatchRun {
   /** The log has no other batch between these offsets. `to` is exclusive. */

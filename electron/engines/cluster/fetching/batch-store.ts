@@ -4,9 +4,8 @@
  */
 import { randomUUID } from 'node:crypto'
 import { MessageChannel } from 'node:worker_threads'
-import type { BatchHeader } from '#broker'
-import type { CancelTimer, Clock } from '#broker/base/clock'
-import { MINUTE_MS } from '#broker/base/units'
+import { type CancelTimer, type Clock, MINUTE_MS } from '#broker/base'
+import type { BatchHeader } from '#broker/protocol'
 import { type BatchRun, listBatches, sliceRun } from './batch-run.ts'
 
 const MAX_IDLE_MS = 10 * MINUTE_MS

@@ -1,8 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { type FetchedPartition, type FetchQuery, KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { MIB } from '#broker/base/units'
+import type { FetchedPartition, FetchQuery } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { FetchPipeline, type PartitionFetch } from './fetch-pipeline.ts'
 
 function openPipeline() {

@@ -2,10 +2,10 @@
  * Puts the fetches of single partitions into requests, also those of different reads and topics. The requests to a broker follow
  * each other on one connection without waiting. So the link stays full while a response is decoded, and no login is repeated.
  */
-import { type FetchedPartition, type FetchQuery, KafkaError, type RecordSource } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { partitionKey } from '#broker/base/partition-key'
-import { MIB } from '#broker/base/units'
+
+import { type Clock, MIB, partitionKey } from '#broker/base'
+import type { FetchedPartition, FetchQuery, RecordSource } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import type { LinkShare } from './link-share.ts'
 
 /** A response is decoded only when it is whole, so a request ends with the partition that reaches one of these. */

@@ -2,11 +2,10 @@
  * Estimates the bytes of a range of offsets. A fetch has a size but no end offset, so a larger one brings batches that are already
  * known. A smaller one ends inside a batch, which must then be fetched again.
  */
-import type { BatchHeader, FetchedPartition } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { partitionKey } from '#broker/base/partition-key'
-import { KIB, MIB } from '#broker/base/units'
-import { tryReadBatchHeader } from '#broker/protocol/record-batch'
+
+import { BoundedCache, KIB, MIB, partitionKey } from '#broker/base'
+import type { FetchedPartition } from '#broker/client'
+import { type BatchHeader, tryReadBatchHeader } from '#broker/protocol'
 import type { FetchTarget } from './fetch-pipeline.ts'
 
 const MAX_REMEMBERED = 20_000

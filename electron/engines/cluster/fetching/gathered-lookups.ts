@@ -1,7 +1,7 @@
 /** Joins the lookups that reads make in one turn of the event loop, so that a thousand topics cost the round trips of one. */
-import type { CallOptions, KafkaClient, RecordSource } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { raceAbort } from '#broker/base/race-abort'
+
+import { type Clock, raceAbort } from '#broker/base'
+import type { CallOptions, KafkaClient, RecordSource } from '#broker/client'
 import { Refusals } from '../rights/refusals.ts'
 
 export type LookupClient = Pick<RecordSource, 'metadata'> & {

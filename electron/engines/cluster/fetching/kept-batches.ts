@@ -1,5 +1,5 @@
 /** The app's `BatchStore`, with one scope for each open connection. It costs nothing until a remote cluster is used. */
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 import { BatchStore } from './batch-store.ts'
 import { type StoreAddress, serveStore } from './store-channel.ts'
 

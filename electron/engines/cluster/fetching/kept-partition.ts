@@ -10,9 +10,10 @@
  *
  * The check always sends a Fetch, because that alone proves the right to read.
  */
-import type { BatchHeader, FetchedPartition, OffsetResult } from '#broker'
-import { KIB } from '#broker/base/units'
-import { tryReadBatchHeader } from '#broker/protocol/record-batch'
+
+import { KIB } from '#broker/base'
+import type { FetchedPartition, OffsetResult } from '#broker/client'
+import { type BatchHeader, tryReadBatchHeader } from '#broker/protocol'
 import type { FetchPipeline, PartitionFetch } from './fetch-pipeline.ts'
 import type { GatheredLookups } from './gathered-lookups.ts'
 

@@ -2,8 +2,7 @@
  * Keeps the link free for the likely places of a search. While a search has reserved it, all other fetches together have few bytes
  * on their way, so that a probe does not wait behind them. While likely places fill the link, the others get a quarter of its bytes.
  */
-import type { Clock } from '#broker/base/clock'
-import { KIB } from '#broker/base/units'
+import { type Clock, KIB } from '#broker/base'
 
 /** Alone, they still fill a link of 50 Mbit/s at 80 ms. */
 export const SHARED_LINK_BYTES = 768 * KIB

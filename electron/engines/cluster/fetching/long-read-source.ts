@@ -3,19 +3,15 @@
  * if it can, fetches no more than the rest, and shares its requests with the other reads of its client.
  */
 import { setMaxListeners } from 'node:events'
+import { assert, type Clock, KIB } from '#broker/base'
 import {
-  type BatchHeader,
+  DEFAULT_CALL_TIMEOUT_MS,
   type FetchedPartition,
   type KafkaClient,
-  KafkaError,
   type RecordSource,
-  systemRuntime,
-} from '#broker'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
-import { KIB } from '#broker/base/units'
-import { DEFAULT_CALL_TIMEOUT_MS } from '#broker/client/call-scope'
-import { isBatchComplete, splitBatches } from '#broker/protocol/record-batch'
+} from '#broker/client'
+import { type BatchHeader, isBatchComplete, KafkaError, splitBatches } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { type BatchRun, toBatchRun, toBuffer } from './batch-run.ts'
 import type { KeptPlace } from './batch-store.ts'
 import { FetchPipeline, type FetchTarget, type PartitionFetch } from './fetch-pipeline.ts'

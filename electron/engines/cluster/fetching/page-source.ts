@@ -2,8 +2,9 @@
  * The fetches of one page of records from a remote cluster. A page of the newest records moves backward through a large batch in
  * small windows, and each of them would fetch that batch again.
  */
-import type { FetchedPartition, RecordSource } from '#broker'
-import { MIB } from '#broker/base/units'
+
+import { MIB } from '#broker/base'
+import type { FetchedPartition, RecordSource } from '#broker/client'
 import { listWholeBatches } from './long-read-source.ts'
 
 const MAX_KEPT_BYTES = 32 * MIB

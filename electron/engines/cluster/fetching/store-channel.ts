@@ -4,8 +4,8 @@
  */
 import { randomUUID } from 'node:crypto'
 import { BroadcastChannel } from 'node:worker_threads'
-import type { Clock } from '#broker/base/clock'
-import { KafkaError } from '#broker/protocol/kafka-error'
+import type { Clock } from '#broker/base'
+import { KafkaError } from '#broker/protocol'
 import type { BatchStore } from './batch-store.ts'
 
 /** Only a store that has closed does not answer. */

@@ -1,8 +1,9 @@
 /** Counts the records in ranges of offsets by reading them. Markers, aborted records and compaction leave gaps in offsets. */
-import { KafkaError, type PartitionRange, type PartitionReader, pollRanges, systemRuntime } from '#broker'
-import { assert } from '#broker/base/assert'
-import { partitionKey } from '#broker/base/partition-key'
-import { KIB, MIB } from '#broker/base/units'
+
+import { assert, KIB, MIB, partitionKey } from '#broker/base'
+import { type PartitionRange, type PartitionReader, pollRanges } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 
 /** A count is an extra, so it does not wait long for a broker. */
 const TIMEOUT_MS = 3_000

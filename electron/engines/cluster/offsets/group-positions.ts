@@ -2,9 +2,10 @@
  * Reads the position of a group in every partition of its topics. Here, a position consists of the committed offset,
  * the log start offset and the log end offset.
  */
-import { type ClusterMetadata, type GroupDescription, type KafkaClient, KafkaError } from '#broker'
-import type { Int64 } from '#broker/base/int64'
-import { partitionKey } from '#broker/base/partition-key'
+
+import { type Int64, partitionKey } from '#broker/base'
+import type { ClusterMetadata, GroupDescription, KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from './group-offsets.ts'
 import { readRangesWith, toLeaderErrors } from './read-offsets.ts'
 

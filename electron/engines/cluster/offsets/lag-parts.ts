@@ -4,10 +4,8 @@
  * lag for long, so the others are not examined.
  */
 
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { partitionKey } from '#broker/base/partition-key'
-import { MIB, MINUTE_MS } from '#broker/base/units'
-import { EARLIEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { BoundedCache, MIB, MINUTE_MS, partitionKey } from '#broker/base'
+import { EARLIEST_TIMESTAMP } from '#broker/protocol'
 import type { ClusterView } from '../view/cluster-view.ts'
 import { withFollowers } from '../view/followers.ts'
 import { countRecords } from './count-records.ts'

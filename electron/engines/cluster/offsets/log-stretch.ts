@@ -1,9 +1,7 @@
 /** Turns fetched batches of `__consumer_offsets` into stretches of the log, with the records of some groups. */
-import type { TopicMetadata } from '#broker'
-import { decodeMarker } from '#broker/protocol/control-record'
-import { splitLogEntries } from '#broker/protocol/legacy-messages'
-import { forEachRecord } from '#broker/protocol/record-batch-records'
-import { type CoordinatorRecord, decodeRecord } from '#broker/server/group/records'
+import type { TopicMetadata } from '#broker/client'
+import { decodeMarker, forEachRecord, splitLogEntries } from '#broker/protocol'
+import { type CoordinatorRecord, decodeRecord } from '#broker/server'
 import { toOperations } from '../rights/rights.ts'
 
 /** The key types of offsets, of classic groups, and of the members of consumer and Streams groups. */

@@ -3,14 +3,12 @@
  * The log is read backwards from its end, so each offset that is found is the newest. Only a display may use the result,
  * because the log does not show whether the group is running.
  */
-import { KafkaError, type TopicMetadata } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { partitionKey } from '#broker/base/partition-key'
-import { KIB, MIB } from '#broker/base/units'
-import { formatNames } from '#broker/data/text/format-names'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { CoordinatorRecord } from '#broker/server/group/records'
-import { hashKey, toKafkaPartition } from '#broker/server/replication/partition-for-key'
+
+import { type Clock, KIB, MIB, partitionKey } from '#broker/base'
+import type { TopicMetadata } from '#broker/client'
+import { formatNames } from '#broker/data'
+import { EARLIEST_TIMESTAMP, KafkaError, LATEST_TIMESTAMP } from '#broker/protocol'
+import { type CoordinatorRecord, hashKey, toKafkaPartition } from '#broker/server'
 import { type Caveat, incomplete } from '#contract/caveat'
 import type { ClusterView } from '../view/cluster-view.ts'
 import { withFollowers } from '../view/followers.ts'

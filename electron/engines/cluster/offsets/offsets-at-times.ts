@@ -1,6 +1,5 @@
 /** Finds the offsets at which the bars of a histogram begin. It reads no records. */
-import type { TopicPartition } from '#broker'
-import type { Isolation } from '#broker/client/library'
+import type { Isolation, TopicPartition } from '#broker/client'
 import type { OffsetSource } from '../view/outage.ts'
 
 /**

@@ -1,6 +1,7 @@
 /** The one calculation of the lag of groups, for lists of groups, topics and sinks. */
-import type { GroupDescription, KafkaClient } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
+
+import { partitionKey } from '#broker/base'
+import type { GroupDescription, KafkaClient } from '#broker/client'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#logic/health/lag'
 import { computeLag } from './group-offsets.ts'

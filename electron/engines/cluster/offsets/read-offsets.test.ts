@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { readEndOffsets, readOffsets, readStartAndEndOffsets } from './read-offsets.ts'
 
 /**

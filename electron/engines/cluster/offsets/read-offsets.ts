@@ -1,9 +1,8 @@
 /** Reads offsets for the UI. A partition without a leader does not delay the results of the other partitions. */
 
-import { type ClusterMetadata, type KafkaClient, KafkaError } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
-import type { TopicPartition } from '#broker/client/client-types'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import { partitionKey } from '#broker/base'
+import type { ClusterMetadata, KafkaClient, TopicPartition } from '#broker/client'
+import { EARLIEST_TIMESTAMP, KafkaError, LATEST_TIMESTAMP } from '#broker/protocol'
 import { withFollowers } from '../view/followers.ts'
 import type { OffsetSource } from '../view/outage.ts'
 

@@ -1,5 +1,5 @@
 /** Says which topics the members of a group want to read. Offsets in any other topic are left over. */
-import type { GroupDescription } from '#broker'
+import type { GroupDescription } from '#broker/client'
 
 /** The part of a group that tells its topics. */
 export type Subscriber = Pick<GroupDescription, 'members' | 'state'>

@@ -1,6 +1,7 @@
 /** Finds the partitions that belong to a group, but in which it has no offset. Kafka's lag leaves them out. */
-import type { ClusterMetadata, KafkaClient, TopicPartition } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
+
+import { partitionKey } from '#broker/base'
+import type { ClusterMetadata, KafkaClient, TopicPartition } from '#broker/client'
 import { countLogOffsets } from '#logic/health/lag'
 import type { GroupOffset } from './group-offsets.ts'
 import { readEndOffsetsWith, readStartOffsetsWith } from './read-offsets.ts'

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
-import { systemRuntime } from '#broker'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { OwnerDirectory } from './owner-directory.ts'

@@ -1,6 +1,5 @@
 /** Adds the owners to lists of topics and groups. It starts no service, and a slow one holds no list up for long. */
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
+import { BoundedCache, type Clock } from '#broker/base'
 import type { AppServices } from '#contract'
 import type { OwnerLabel } from '#contract/kafka/topics'
 import type { ConnectionId } from '#contract/values'

@@ -1,7 +1,7 @@
 /** Reads what `owners.ts` needs. It contacts only the services that the caller passes. */
 
-import type { KafkaClient } from '#broker'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import { type Caveat, toFailureCaveat } from '#contract/caveat'
 import type { KsqlQuery, KsqlSource } from '#contract/kafka/ksql'
 import { type ConnectClient } from '../connect/connect-client.ts'

@@ -6,7 +6,7 @@ import {
   PATTERN,
   PERMISSION,
   RESOURCE,
-} from '#broker/security/acl'
+} from '#broker/security'
 import { Acl, AclResourceType } from '#contract/kafka/acls'
 
 const OPERATION_IDS = { ALL: ALL_OPERATIONS, ...OPERATION }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { readAuthorizerSettings } from './authorizer-settings.ts'
 
 it.each([

@@ -1,4 +1,4 @@
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import type { ListedAcls } from '#contract/kafka/acls'
 
 const AUTHORIZER_CONFIG = 'authorizer.class.name'

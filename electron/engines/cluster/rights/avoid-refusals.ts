@@ -1,7 +1,8 @@
 /** Answers a request with its refusal, without sending it, if the cluster has refused it or has reported that it would. */
 
-import { type Admin, type CallOptions, type KafkaClient, KafkaError, type TopicMetadata } from '#broker'
-import { NEEDS_OPERATION } from '#broker/model/fixed-phrases'
+import type { Admin, CallOptions, KafkaClient, TopicMetadata } from '#broker/client'
+import { NEEDS_OPERATION } from '#broker/model'
+import { KafkaError } from '#broker/protocol'
 import { abortAfter } from '../view/link.ts'
 import { isRefusal, type Refusals } from './refusals.ts'
 import { type Rights, toOperations } from './rights.ts'

@@ -1,8 +1,8 @@
 /** Finds the permissions that a login lacks, from the operations that the brokers report (KIP-430). */
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import { describeCluster } from '#broker/protocol/generated/describe-cluster'
 import { metadata } from '#broker/protocol/generated/metadata'
-import { OPERATION } from '#broker/security/acl'
+import { OPERATION } from '#broker/security'
 import type { Permission } from '#contract/kafka/access'
 import { STATS_TIMEOUT_MS } from '../offsets/read-offsets.ts'
 import type { ClusterView } from '../view/cluster-view.ts'

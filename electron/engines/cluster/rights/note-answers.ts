@@ -1,5 +1,5 @@
 /** Tells `Rights` the names in the answers from which Kafka omits what the login may not describe. */
-import type { Admin } from '#broker'
+import type { Admin } from '#broker/client'
 import type { Rights } from './rights.ts'
 
 interface GroupOffsets {

@@ -1,6 +1,6 @@
 import { UnsecuredJWT } from 'jose'
 import { expect, it } from 'vitest'
-import type { SaslLogin } from '#broker'
+import type { SaslLogin } from '#broker/client'
 import { createAuthority } from '#broker/security/certificates'
 import { loadForge } from '#broker/security/forge'
 import { findOwnPrincipal } from './own-principal.ts'

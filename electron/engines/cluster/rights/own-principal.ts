@@ -2,13 +2,10 @@
 import net from 'node:net'
 import tls from 'node:tls'
 import { decodeJwt } from 'jose'
-import { type ClientAccess, systemRuntime } from '#broker'
-import { describeError } from '#broker/base/logger'
-import type { TlsIdentity } from '#broker/base/network'
-import { requestOauthToken } from '#broker/client/connection/oauth-token'
-import { toDistinguishedName } from '#broker/security/distinguished-name'
-import { parsePrincipalMapping } from '#broker/security/principal-mapping'
-import { secureContextOptions } from '#broker/system/runtime/tls-sockets'
+import { describeError, type TlsIdentity } from '#broker/base'
+import { type ClientAccess, requestOauthToken } from '#broker/client'
+import { parsePrincipalMapping, toDistinguishedName } from '#broker/security'
+import { secureContextOptions, systemRuntime } from '#broker/system'
 
 /** A value is null if it is not set, and undefined if it is hidden. Kafka hides secrets, and configs such as `super.users`. */
 export type BrokerValues = ReadonlyMap<string, string | null | undefined>

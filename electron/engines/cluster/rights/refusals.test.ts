@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import { KafkaError } from '#broker/protocol'
 import { Refusals, RIGHTS_MAX_AGE_MS } from './refusals.ts'
 
 it('asks again for a refused item after ten minutes, and for a failed one at once', async () => {

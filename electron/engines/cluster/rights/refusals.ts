@@ -1,7 +1,7 @@
 /** Remembers what a cluster has refused. Brokers log every refusal, and repeated ones alarm those who read the logs. */
-import { KafkaError } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
+
+import { BoundedCache, type Clock } from '#broker/base'
+import { KafkaError } from '#broker/protocol'
 
 /** How long Loupe relies on what it has learnt about the rights of a login. */
 export const RIGHTS_MAX_AGE_MS = 10 * 60_000

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
-import { type KafkaClient, systemRuntime } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { describeAcls } from '#broker/protocol/generated/describe-acls'
 import { KafkaError } from '#broker/protocol/kafka-error'
+import { systemRuntime } from '#broker/system'
 import { Rights } from './rights.ts'
 
 it('notices an authorizer that a restart has enabled, as soon as an answer loses a topic', async () => {

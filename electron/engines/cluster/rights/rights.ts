@@ -8,17 +8,15 @@
  * holds only for the answers that Loupe has seen: it is checked again after an answer that is new or has lost an entry.
  */
 
-import { type KafkaClient, KafkaError } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { asSentence } from '#broker/data/text/sentence'
+import { BoundedCache, type Clock, describeError } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { asSentence } from '#broker/data'
+import { errorNameOf, KafkaError } from '#broker/protocol'
 import { describeAcls } from '#broker/protocol/generated/describe-acls'
 import { describeCluster } from '#broker/protocol/generated/describe-cluster'
 import { describeTransactions } from '#broker/protocol/generated/describe-transactions'
 import { metadata } from '#broker/protocol/generated/metadata'
-import { errorNameOf } from '#broker/protocol/kafka-error'
-import { ALL_OPERATIONS, OPERATION, PATTERN, PERMISSION, RESOURCE, WILDCARD } from '#broker/security/acl'
+import { ALL_OPERATIONS, OPERATION, PATTERN, PERMISSION, RESOURCE, WILDCARD } from '#broker/security'
 import { type Caveat, incomplete, type ListSubject } from '#contract/caveat'
 import { AclOperation } from '#contract/kafka/acls'
 import { SharedRead } from '../view/shared-read.ts'

@@ -1,10 +1,7 @@
 /** The HTTP client for ksqlDB, Flink's SQL Gateway and Flink's web UI. All methods throw `AppError`. */
 import { z } from 'zod'
-import { systemRuntime } from '#broker'
-import { asSentence } from '#broker/data/text/sentence'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
-import { ServiceClient } from '#broker/system/http/service-client'
-import type { ServiceError } from '#broker/system/http/service-error'
+import { asSentence } from '#broker/data'
+import { type HttpEndpoint, ServiceClient, type ServiceError, systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { fromServiceError } from '../../../runtime/service-failure.ts'
 import { findCause } from './find-cause.ts'

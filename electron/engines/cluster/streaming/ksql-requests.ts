@@ -1,10 +1,7 @@
 /** Calls the routes under `/loupe` of a connection's streaming SQL server. Every route answers with lines of JSON. */
 
-import { systemRuntime } from '#broker'
-import { raceAbort } from '#broker/base/race-abort'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
-import { ServiceClient } from '#broker/system/http/service-client'
-import type { ServiceError } from '#broker/system/http/service-error'
+import { raceAbort } from '#broker/base'
+import { type HttpEndpoint, ServiceClient, type ServiceError, systemRuntime } from '#broker/system'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'

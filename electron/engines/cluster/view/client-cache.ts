@@ -1,6 +1,6 @@
 /** The Kafka clients of a worker thread, one for each cluster. */
 
-import { KafkaClient, type KafkaClientOptions } from '#broker'
+import { KafkaClient, type KafkaClientOptions } from '#broker/client'
 import { Rights } from '../rights/rights.ts'
 import type { ClusterAddress } from './cluster-access.ts'
 import { openThreadRuntime } from './thread-links.ts'

@@ -3,11 +3,11 @@
  * connections service implements this interface. This file also converts Kafka errors to messages for the user.
  */
 
-import { type ClientAccess, KafkaError } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { NetworkError } from '#broker/base/network'
-import { asSentence } from '#broker/data/text/sentence'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
+import { describeError, NetworkError } from '#broker/base'
+import type { ClientAccess } from '#broker/client'
+import { asSentence } from '#broker/data'
+import { KafkaError } from '#broker/protocol'
+import type { HttpEndpoint } from '#broker/system'
 import type { MaskingRules } from '#contract/app/settings'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'

@@ -7,20 +7,20 @@
  * A change through the view makes it forget what it has read. A local cluster is always read afresh.
  */
 
+import type { Clock } from '#broker/base'
 import {
   type Admin,
+  addressOf,
+  addUnlistedBrokers,
   type BrokerLogDirs,
   type CallOptions,
   type ClusterMetadata,
   type GroupListing,
   KafkaClient,
   type KafkaClientOptions,
+  SilentBrokerError,
   type TopicMetadata,
-} from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { addUnlistedBrokers } from '#broker/client/admin/placement-admin'
-import { SilentBrokerError } from '#broker/client/failures'
-import { addressOf } from '#broker/client/health/broker-monitor'
+} from '#broker/client'
 import { metadata as metadataApi } from '#broker/protocol/generated/metadata'
 import { type Caveat, type ListSubject } from '#contract/caveat'
 import type { SilentBroker } from '#contract/kafka/brokers'

@@ -1,5 +1,5 @@
 /** Converts the configs of a DescribeConfigs response for the UI. */
-import type { ConfigDescription } from '#broker'
+import type { ConfigDescription } from '#broker/client'
 import type { ConfigEntry, ConfigSource } from '#contract/kafka/brokers'
 
 /** Maps Kafka's `ConfigSource` ids to names. */

@@ -1,6 +1,5 @@
 /** What the visible pages need sampled of each remote cluster. A page renews its need with every poll. */
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
+import { BoundedCache, type Clock } from '#broker/base'
 import { type ConnectionId, isLocalId } from '#contract/values'
 
 /** Pages poll their history at least every ten seconds. */

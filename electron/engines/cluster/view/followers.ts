@@ -1,8 +1,8 @@
 /** Reads from in-sync followers while a leader does not answer. Only what is shown or copied may use them. */
 
-import type { KafkaClient } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { formatNames } from '#broker/data/text/format-names'
+import type { Clock } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { formatNames } from '#broker/data'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import type { OffsetSource } from './outage.ts'
 

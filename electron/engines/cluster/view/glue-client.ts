@@ -1,12 +1,13 @@
 /** Reads schemas from the registry of AWS Glue, with `GetSchemaVersion`. */
 import { z } from 'zod'
-import { type AwsCredentialSource, resolveAwsCredentials } from '#broker/client/connection/aws-credentials'
-import type { AwsCredentials } from '#broker/client/connection/aws-token'
-import { toProxyOutage } from '#broker/client/registry/proxy-outage'
-import type { ResolvedSchema } from '#broker/client/registry/registry-client'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
-import { ServiceClient, type ServiceRuntime } from '#broker/system/http/service-client'
-import { ServiceError } from '#broker/system/http/service-error'
+import {
+  type AwsCredentialSource,
+  type AwsCredentials,
+  type ResolvedSchema,
+  resolveAwsCredentials,
+  toProxyOutage,
+} from '#broker/client'
+import { type HttpEndpoint, ServiceClient, ServiceError, type ServiceRuntime } from '#broker/system'
 
 /**
  * Glue has no references. Its serializers bring these files, which its converter for Kafka Connect imports. The second

@@ -1,4 +1,4 @@
-import type { ClusterMetadata } from '#broker/client/library'
+import type { ClusterMetadata } from '#broker/client'
 
 /** Clusters from one Compose tutorial share their id, so a broker or a topic id must be shared too. */
 export function isSameCluster(source: ClusterMetadata, target: ClusterMetadata): boolean {

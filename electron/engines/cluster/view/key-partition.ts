@@ -1,7 +1,7 @@
 /** Computes the partition of a key as the common clients do, and finds out which of them has written a topic. */
 import { crc32 } from 'node:zlib'
-import { partitionForKey } from '#broker'
-import { detectWindowFormat, windowSizeBytes } from '#broker/data/serde/formats/windowed-key'
+import { partitionForKey } from '#broker/client'
+import { detectWindowFormat, windowSizeBytes } from '#broker/data/serde'
 import { Partitioner } from '#contract/types/write-plan'
 
 export const PARTITIONERS: Readonly<Record<Partitioner, (key: Buffer, partitionCount: number) => number>> = {

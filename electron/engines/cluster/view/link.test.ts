@@ -1,14 +1,15 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { createSecuredNetwork, KafkaClient, systemRuntime } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import type { ConnectionHandler, Network, NetworkConnection } from '#broker/base/network'
+import { createSecuredNetwork, KafkaClient } from '#broker/client'
 import { withLengthPrefix } from '#broker/protocol/frame'
 import { apiVersions } from '#broker/protocol/generated/api-versions'
 import { listGroups } from '#broker/protocol/generated/list-groups'
 import { saslHandshake } from '#broker/protocol/generated/sasl-handshake'
 import { Writer } from '#broker/protocol/writer'
+import { systemRuntime } from '#broker/system'
 import { Link } from './link.ts'
 
 const STEP_MS = 100

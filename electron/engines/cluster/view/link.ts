@@ -3,17 +3,16 @@
  * close them. It sees Kafka's frames after TLS and the login. Its clients take their time limits from what it measures.
  */
 
-import type { KafkaClient } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import { ForwardingConnection } from '#broker/base/forwarding-connection'
 import {
+  BoundedCache,
+  type Clock,
   type ConnectionHandler,
+  ForwardingConnection,
   type Network,
   type NetworkConnection,
   NetworkError,
-} from '#broker/base/network'
-import { BrokerStates, type StateChange } from '#broker/client/health/broker-states'
+} from '#broker/base'
+import { BrokerStates, type KafkaClient, type StateChange } from '#broker/client'
 import type { TrafficCount, TrafficPurpose } from '#contract/types/traffic'
 
 /** The length of a frame, and the correlation id of a response. */

@@ -1,6 +1,7 @@
 /** What the connection to a local cluster needs to know about it. */
-import type { ClientAccess, KafkaRelease } from '#broker'
-import type { HttpEndpoint } from '#broker/system/http/http-client'
+import type { ClientAccess } from '#broker/client'
+import type { KafkaRelease } from '#broker/model'
+import type { HttpEndpoint } from '#broker/system'
 import type { ConnectionId } from '#contract/values'
 
 export interface LocalConnection {

@@ -1,4 +1,4 @@
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { metadata } from '#broker/protocol/generated/metadata'
 
 /** A topic of a larger cluster is on few of its brokers, so most logins would be wasted. */

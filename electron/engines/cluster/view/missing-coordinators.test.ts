@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type ClusterMetadata, KafkaError } from '#broker'
+import type { ClusterMetadata } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { addOfflineCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
 
 const metadata = (

@@ -1,11 +1,6 @@
 /** Finds the coordinators that a listing has not asked, because Kafka omits a dead broker from its metadata. */
-import {
-  type CallOptions,
-  type ClusterMetadata,
-  type GroupListing,
-  type KafkaClient,
-  KafkaError,
-} from '#broker'
+import type { CallOptions, ClusterMetadata, GroupListing, KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 
 /** The leader of each partition of this topic is the coordinator of the groups that hash to that partition. */
 export const OFFSETS_TOPIC = '__consumer_offsets'

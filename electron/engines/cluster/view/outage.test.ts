@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
 import { SilentBrokerError } from '#broker/client/failures'
+import { KafkaError } from '#broker/protocol'
 import { MAX_CLUSTER_OUTAGE_MS, Outage, shouldWaitFor } from './outage.ts'
 
 /** Returns how long a read that always fails is repeated. `priorSilenceMs` is null for a local cluster. */

@@ -1,10 +1,9 @@
 /** Lets work that takes long wait for a remote cluster whose link has dropped, or whose broker restarts. */
-import { type ClusterMetadata, type KafkaClient, KafkaError, systemRuntime } from '#broker'
-import { backoffMs } from '#broker/base/backoff'
-import { delay } from '#broker/base/clock'
-import type { Runtime } from '#broker/base/runtime'
-import { MINUTE_MS } from '#broker/base/units'
-import { SilentBrokerError } from '#broker/client/failures'
+
+import { backoffMs, delay, MINUTE_MS, type Runtime } from '#broker/base'
+import { type ClusterMetadata, type KafkaClient, SilentBrokerError } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 
 /** Long enough for a broker to restart, or for a VPN to reconnect. */

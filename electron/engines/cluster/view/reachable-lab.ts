@@ -1,4 +1,4 @@
-import type { Clients, Faults } from '#broker/model/applications/application-lab'
+import type { Clients, Faults } from '#broker/model'
 
 type Later<Method extends (...args: never[]) => unknown> = (
   ...args: Parameters<Method>

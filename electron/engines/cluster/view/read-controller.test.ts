@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import { KafkaError } from '#broker/protocol'
 import { readController } from './read-controller.ts'
 
 const options = { clock: new ManualClock(), signal: new AbortController().signal }

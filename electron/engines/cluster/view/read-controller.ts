@@ -1,7 +1,7 @@
 /** Finds the active controller. The request waits for the controller, so it must not delay a page for long. */
 
-import { KafkaError } from '#broker'
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
+import { KafkaError } from '#broker/protocol'
 import { isRefusal } from '../rights/refusals.ts'
 import type { ClusterView } from './cluster-view.ts'
 

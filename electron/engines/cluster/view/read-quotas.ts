@@ -1,5 +1,5 @@
-import type { KafkaClient } from '#broker'
-import { formatNames } from '#broker/data/text/format-names'
+import type { KafkaClient } from '#broker/client'
+import { formatNames } from '#broker/data'
 import { incomplete } from '#contract/caveat'
 import { EntityQuotas, QuotaName } from '#contract/kafka/quotas'
 

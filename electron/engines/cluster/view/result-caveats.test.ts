@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { KafkaError } from '#broker'
+import { KafkaError } from '#broker/protocol'
 import { listUnreadGroups } from './result-caveats.ts'
 
 it('tells the limit of Loupe from groups that could not be read', () => {

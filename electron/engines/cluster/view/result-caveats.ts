@@ -1,8 +1,8 @@
 /** Turns the errors in the results of the client into caveats. */
 
-import type { BrokerLogDirs, GroupListing, KafkaError } from '#broker'
-import { formatNames } from '#broker/data/text/format-names'
-import { formatInteger } from '#broker/data/text/format-number'
+import type { BrokerLogDirs, GroupListing } from '#broker/client'
+import { formatInteger, formatNames } from '#broker/data'
+import type { KafkaError } from '#broker/protocol'
 import { type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
 import { isRefusal } from '../rights/refusals.ts'
 import { formatItemError } from './cluster-access.ts'

@@ -1,4 +1,4 @@
-import type { Clock } from '#broker/base/clock'
+import type { Clock } from '#broker/base'
 
 /** One kind of read that several callers share. A failure is not kept. */
 export class SharedRead<Value> {

@@ -1,4 +1,4 @@
-import type { CopyFile } from '#broker/server/loupe-file/copy-file'
+import type { CopyFile } from '#broker/server'
 import type { CopySummary } from '#contract/kafka/exact-copy'
 
 const OLD_MASKING_NOTE =

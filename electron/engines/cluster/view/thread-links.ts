@@ -1,7 +1,7 @@
 /** Joins the links of worker threads to the connections of the main thread: traffic goes up, orders come down, and the states of brokers go both ways. */
 import { BroadcastChannel } from 'node:worker_threads'
-import { createClientRuntime, type KafkaClientOptions } from '#broker'
-import type { StateChange } from '#broker/client/health/broker-states'
+import type { KafkaClientOptions, StateChange } from '#broker/client'
+import { createClientRuntime } from '#broker/launch'
 import type { TrafficCount, TrafficPurpose } from '#contract/types/traffic'
 import type { ClusterAddress } from './cluster-access.ts'
 import { type CountTraffic, Link, type LinkOrder } from './link.ts'

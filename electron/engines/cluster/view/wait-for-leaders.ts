@@ -1,6 +1,5 @@
-import type { KafkaClient } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { waitUntil } from '#broker/base/wait-until'
+import { type Clock, waitUntil } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 
 /** How long to wait until the partitions of a new topic have leaders, and how often to poll the metadata. */
 const LEADERS_TIMEOUT_MS = 10_000

@@ -1,8 +1,8 @@
-import type { LocalCluster } from '#broker'
-import { waitUntil } from '#broker/base/wait-until'
-import type { KafkaClient } from '#broker/client/library'
+import { waitUntil } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import { metadata } from '#broker/protocol/generated/metadata'
-import { systemClock } from '#broker/system/runtime/system-clock'
+import type { LocalCluster } from '#broker/server'
+import { systemClock } from '#broker/system'
 import { AppError } from '#contract/errors'
 
 const TIMEOUT_MS = 30_000

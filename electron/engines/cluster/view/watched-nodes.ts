@@ -1,5 +1,5 @@
 /** The states of the nodes in the local cluster, as reported by the supervisor that runs them. */
-import type { ClusterStall } from '#broker'
+import type { ClusterStall } from '#broker/server'
 import type { NodeState } from '#contract/kafka/local-cluster'
 
 /** The state of one node. */

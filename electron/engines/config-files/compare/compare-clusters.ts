@@ -3,7 +3,7 @@
 import { advice, mergeCaveats } from '#contract/caveat'
 import type { ClusterDifference, ObjectScope } from '#contract/kafka/config-files'
 import { listAclMistakes } from '#logic/access/acl-mistakes'
-import { findOwnPrincipal } from '../../cluster/rights/own-principal.ts'
+import { findOwnPrincipal } from '../../cluster/index.ts'
 import { findMinInSyncRisk } from '../cluster-state.ts'
 import { findKeptObjects, getPrunedTopic } from '../find-kept-objects.ts'
 import { findLockout } from '../find-lockout.ts'

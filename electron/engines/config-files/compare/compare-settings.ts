@@ -1,13 +1,12 @@
 /** Compares what applies to a whole cluster: the default compatibility level of its registry, and its broker configs. */
 
-import { describeError } from '#broker/base/logger'
-import type { OpenFields } from '#broker/client/registry/open-fields'
-import { readSubjectSettings } from '#broker/client/registry/subject-settings'
-import { brokerConfigs } from '#broker/server/config/broker-configs'
-import { nullIfStatus } from '#broker/system/http/service-error'
+import { describeError } from '#broker/base'
+import { type OpenFields, readSubjectSettings } from '#broker/client'
+import { brokerConfigs } from '#broker/server'
+import { nullIfStatus } from '#broker/system'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import type { ClusterDifference } from '#contract/kafka/config-files'
-import { findBrokerValue, normalize } from '../../cluster/view/config-values.ts'
+import { findBrokerValue, normalize } from '../../cluster/index.ts'
 import { type BrokerConfigs, readBrokerConfigs } from '../read-broker-configs.ts'
 import { type LiveCluster, openRegistry } from '../read-live-state.ts'
 import { nameOf, type Sides } from './read-both.ts'

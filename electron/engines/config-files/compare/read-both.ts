@@ -1,12 +1,11 @@
 /** Reads the same objects of two clusters. A kind that one side cannot give is left out of both, because it would look deleted. */
 
-import { describeError } from '#broker/base/logger'
-import { formatNames } from '#broker/data/text/format-names'
+import { describeError } from '#broker/base'
+import { formatNames } from '#broker/data'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import { ObjectKind, type ObjectScope } from '#contract/kafka/config-files'
 import { ROLES_DENIED } from '#contract/kafka/roles'
-import { isRefusal } from '../../cluster/rights/refusals.ts'
-import { toAppError, withAppErrors } from '../../cluster/view/cluster-access.ts'
+import { isRefusal, toAppError, withAppErrors } from '../../cluster/index.ts'
 import { toScopeFilter } from '../cluster-state.ts'
 import { explainScopes } from '../explain-scopes.ts'
 import {

@@ -1,20 +1,25 @@
 /** Finds and copies schemas between two registries, which number the same schema differently. */
 import pLimit from 'p-limit'
-import { listSubjects } from '#broker/client/registry/list-subjects'
-import { haveSameFields, type OpenFields } from '#broker/client/registry/open-fields'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
 import {
+  addVersion,
+  describeLoss,
+  findVersion,
+  haveSameFields,
+  listSubjects,
+  MAX_PARALLEL_SUBJECTS,
   NO_SETTINGS,
+  type OpenFields,
+  SubjectBatch,
   type SubjectSettings,
+  type WholeSchema,
+  withoutInheriting,
   writeSubjectSettings,
-} from '#broker/client/registry/subject-settings'
-import { addVersion, describeLoss, findVersion } from '#broker/client/registry/subject-versions'
-import { type WholeSchema, withoutInheriting } from '#broker/client/registry/whole-schema'
-import { nullIfStatus } from '#broker/system/http/service-error'
+} from '#broker/client'
+import { nullIfStatus } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { SchemaReference } from '#contract/kafka/schemas'
 import { inParallel } from '../../../runtime/in-parallel.ts'
-import type { RegistryReader } from '../../decode/registry-reader.ts'
+import type { RegistryReader } from '../../decode/index.ts'
 import { type LiveCluster, openRegistry } from '../read-live-state.ts'
 import type { Sides } from './read-both.ts'
 

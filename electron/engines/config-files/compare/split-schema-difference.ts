@@ -1,11 +1,5 @@
 /** Keeps the rules, tags and settings that only the target has, unless the user promotes their removal. It does no I/O. */
-import {
-  haveSameFields,
-  listLostFields,
-  type OpenFields,
-  toComparable,
-  withoutFields,
-} from '#broker/client/registry/open-fields'
+import { haveSameFields, listLostFields, type OpenFields, toComparable, withoutFields } from '#broker/client'
 import type { ClusterDifference } from '#contract/kafka/config-files'
 import type { SchemaState } from '../cluster-state.ts'
 

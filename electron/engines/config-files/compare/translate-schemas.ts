@@ -1,8 +1,7 @@
 /** Describes the schemas of the source in the terms of the target's registry. */
 import { isDeepStrictEqual } from 'node:util'
-import { haveSameFields, type OpenFields } from '#broker/client/registry/open-fields'
-import { MAX_PARALLEL_SUBJECTS } from '#broker/client/registry/subject-batch'
-import { formatNames } from '#broker/data/text/format-names'
+import { haveSameFields, MAX_PARALLEL_SUBJECTS, type OpenFields } from '#broker/client'
+import { formatNames } from '#broker/data'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 import type { ClusterState, SchemaState } from '../cluster-state.ts'
 import { sortByReferences } from '../diff-states.ts'

@@ -6,14 +6,17 @@
  * - A transaction that is still open in the source stays open. If it began before the range, an empty batch stands for it.
  */
 
-import { systemRuntime } from '#broker'
-import { assert } from '#broker/base/assert'
-import { delay } from '#broker/base/clock'
-import type { Int64 } from '#broker/base/int64'
-import { decodeMarker, encodeMarkerBatch } from '#broker/protocol/control-record'
-import { type BatchHeader, NO_TIMESTAMP, writeBaseOffset } from '#broker/protocol/record-batch'
+import { assert, delay, type Int64 } from '#broker/base'
+import {
+  type BatchHeader,
+  decodeMarker,
+  encodeMarkerBatch,
+  NO_TIMESTAMP,
+  writeBaseOffset,
+} from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
-import { waitForTransactions } from '../../read/held-records.ts'
+import { waitForTransactions } from '../../read/index.ts'
 import { createEmptyBatch, type OffsetRange } from './edit-batch.ts'
 import type { Reading, SourceBatch, SourceLog } from './source-log.ts'
 

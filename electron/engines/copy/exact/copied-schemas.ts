@@ -1,27 +1,28 @@
 /** Collects the subjects that the topics and the records of a copy use, with all versions and references. */
 import { z } from 'zod'
-import { fieldsOf } from '#broker/base/objects'
-import { LONG_BYTES } from '#broker/base/units'
-import { listCandidates, rankSubject } from '#broker/client/registry/find-schemas-in-topic'
-import { withoutFields } from '#broker/client/registry/open-fields'
-import { type RegistryClient, subjectPath } from '#broker/client/registry/registry-client'
-import { qualifyReferences } from '#broker/client/registry/subject-name'
-import { NO_SETTINGS, readSubjectSettings, readUnusualMode } from '#broker/client/registry/subject-settings'
+import { fieldsOf, LONG_BYTES } from '#broker/base'
 import {
+  listCandidates,
   listUnknownFields,
+  NO_SETTINGS,
+  qualifyReferences,
+  type RegistryClient,
+  rankSubject,
+  readSubjectSettings,
+  readUnusualMode,
   SchemaReply,
+  subjectPath,
   VersionReply,
   type WholeSchema,
-} from '#broker/client/registry/whole-schema'
-import { formatNames } from '#broker/data/text/format-names'
-import type { RecordView } from '#broker/protocol/record'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import { CopyManifest, MAX_COPY_SCHEMAS } from '#broker/server/loupe-file/copy-manifest'
-import { findServiceError, nullIfNotFound } from '#broker/system/http/service-error'
+  withoutFields,
+} from '#broker/client'
+import { formatNames } from '#broker/data'
+import type { RecordView, SchemaIdOrGuid } from '#broker/protocol'
+import { CopyManifest, MAX_COPY_SCHEMAS } from '#broker/server'
+import { findServiceError, nullIfNotFound } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { inParallel } from '../../../runtime/in-parallel.ts'
-import { describeLeftSettings } from '../../decode/left-settings.ts'
-import { findSchemaPayload } from '../../decode/schema-payload.ts'
+import { describeLeftSettings, findSchemaPayload } from '../../decode/index.ts'
 import { PARTS } from '../source-record.ts'
 
 const MAX_PARALLEL_REQUESTS = 8

@@ -1,14 +1,17 @@
 /** Cuts a batch to a range and replaces parts of its records. Offsets, timestamps, the codec and the producer stay. */
-import { assert } from '#broker/base/assert'
-import { type Int64, maxInt64, subtractInt64 } from '#broker/base/int64'
-import { type RecordHeader, RecordView, varintSize, writeVarint } from '#broker/protocol/record'
+import { assert, type Int64, maxInt64, subtractInt64 } from '#broker/base'
 import {
   BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
+  BatchRecordReader,
+  finishBatch,
   NO_TIMESTAMP,
+  type RecordHeader,
+  RecordView,
+  varintSize,
   writeCrc,
-} from '#broker/protocol/record-batch'
-import { BatchRecordReader, finishBatch } from '#broker/protocol/record-batch-records'
+  writeVarint,
+} from '#broker/protocol'
 import type { SourceBatch } from './source-log.ts'
 
 const SEQUENCE_LIMIT = 2 ** 31

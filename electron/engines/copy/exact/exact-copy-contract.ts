@@ -10,7 +10,7 @@ import type {
   MaskingPreview,
 } from '#contract/kafka/exact-copy'
 import type { PayloadFormats } from '#contract/types/payload-formats'
-import type { ClusterAddress } from '../../cluster/view/cluster-access.ts'
+import type { ClusterAddress } from '../../cluster/index.ts'
 
 export interface PlanCall {
   readonly spec: ExactCopySpec

@@ -1,7 +1,7 @@
 /** Applies replacements to a JSON text so that it still fits its schema. All other text stays as it is. */
-import { isObject } from '#broker/base/objects'
-import type { JsonNode } from '#broker/data/json/json-node'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
+import { isObject } from '#broker/base'
+import type { JsonNode } from '#broker/data'
+import type { SchemaCodec } from '#broker/data/serde'
 import type { Pseudonyms } from './pseudonyms.ts'
 
 /** Each is another try for a range or a pattern of a JSON Schema. */

@@ -1,6 +1,6 @@
 /** The fields that the user names in "mask everything except". */
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { compileName } from '#broker/data/masking/field-rules'
+import { BoundedCache } from '#broker/base'
+import { compileName } from '#broker/data/masking'
 
 const MAX_CACHED_PATHS = 20_000
 

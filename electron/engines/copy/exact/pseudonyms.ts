@@ -4,8 +4,7 @@
  * permutation, so equal values stay equal and different keys stay different. Only times can collide.
  */
 import { hash, randomBytes } from 'node:crypto'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { int64FromJson, readInt64, writeInt64 } from '#broker/base/int64'
+import { BoundedCache, int64FromJson, readInt64, writeInt64 } from '#broker/base'
 
 const FEISTEL_ROUNDS = 4
 const MAX_CACHED_TEXTS = 20_000

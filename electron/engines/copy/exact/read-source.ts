@@ -1,17 +1,18 @@
 /** Reads the group and the topics of a copy. A consumer's rights are enough, and a note names what they do not show. */
-import type { GroupDescription, KafkaError } from '#broker'
-import { int64ToJson } from '#broker/base/int64'
-import { throwFirstError } from '#broker/client/failures'
-import { CONFIG_SOURCES } from '#broker/server/config/definition'
-import { topicConfigs } from '#broker/server/config/topic-configs'
+
+import { int64ToJson } from '#broker/base'
+import { type GroupDescription, throwFirstError } from '#broker/client'
+import type { KafkaError } from '#broker/protocol'
 import {
+  CONFIG_SOURCES,
   type CopyManifest,
   canCopyConfig,
   canCopyTopic,
   MAX_COPY_PARTITIONS,
-} from '#broker/server/loupe-file/copy-manifest'
+  topicConfigs,
+} from '#broker/server'
 import { AppError } from '#contract/errors'
-import { readGroupsWithOffsets } from '../../cluster/offsets/group-offsets.ts'
+import { readGroupsWithOffsets } from '../../cluster/index.ts'
 import { type Reading, SourceLog, type SourceTopic } from './source-log.ts'
 
 export type CopiedGroup = NonNullable<CopyManifest['group']>

@@ -4,14 +4,10 @@
  * Invariant: a piece that is listed as replaced is in a key, a value or a header that gets new bytes.
  */
 import { randomBytes } from 'node:crypto'
-import { assert } from '#broker/base/assert'
-import { readInt64 } from '#broker/base/int64'
-import { ValueView } from '#broker/data/paths/value-view'
-import { readText } from '#broker/data/serde/text-decoder'
-import { isVendorKey } from '#broker/data/serde/vendor-frame'
-import { MASK } from '#broker/data/text/mask'
-import type { RecordHeader, RecordView } from '#broker/protocol/record'
-import { readSchemaFrame, SCHEMA_HEADERS } from '#broker/protocol/schema-frame'
+import { assert, readInt64 } from '#broker/base'
+import { MASK, ValueView } from '#broker/data'
+import { isVendorKey, readText } from '#broker/data/serde'
+import { type RecordHeader, type RecordView, readSchemaFrame, SCHEMA_HEADERS } from '#broker/protocol'
 import type { MaskingRules } from '#contract/app/settings'
 import {
   type CopyPlace,
@@ -19,8 +15,8 @@ import {
   type MaskingReport,
   NO_FIELD_LABELS,
 } from '#contract/kafka/exact-copy'
-import { STREAMS_TOPIC } from '../../cluster/owners/owners.ts'
-import { tryEncodeText } from '../../write/encode-text.ts'
+import { STREAMS_TOPIC } from '../../cluster/index.ts'
+import { tryEncodeText } from '../../write/index.ts'
 import { parseOrNull } from '../embedded-json.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { FieldLists, rootPathOf } from '../plan/field-lists.ts'

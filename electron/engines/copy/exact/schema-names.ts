@@ -1,10 +1,9 @@
 /** The names of fields that a schema defines. They are no data, because the copy contains the schema. */
 
-import { isObject } from '#broker/base/objects'
-import { BYTE_MARKS } from '#broker/data/paths/byte-marks'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { isDecoder } from '../../decode/decoder-plugin.ts'
-import { openOwnCodec } from '../../decode/payload-format.ts'
+import { isObject } from '#broker/base'
+import { BYTE_MARKS } from '#broker/data'
+import type { SchemaCodec } from '#broker/data/serde'
+import { isDecoder, openOwnCodec } from '../../decode/index.ts'
 import type { OpenPart } from '../plan/unknown-bytes.ts'
 
 export interface SchemaNames {

@@ -2,7 +2,7 @@
  * Producers set the timestamps, so a record of a period can lie anywhere after the first one. Kafka cannot search for
  * the last such record, so Loupe reads the log. A range stays contiguous, and includes the newer records in between.
  */
-import type { RecordView } from '#broker/protocol/record'
+import type { RecordView } from '#broker/protocol'
 import type { ExactCopySpec } from '#contract/kafka/exact-copy'
 import { listRecords, type OffsetRange } from './edit-batch.ts'
 import type { Reading, SourceLog } from './source-log.ts'

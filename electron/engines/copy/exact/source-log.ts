@@ -1,14 +1,20 @@
 /** Reads the batches of a source as they are stored. It only fetches: it joins no group and commits nothing. */
-import { type FetchedPartition, KafkaError, systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
-import { KIB, MIB } from '#broker/base/units'
-import type { Isolation } from '#broker/client/client-types'
-import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '#broker/protocol/legacy-messages'
-import { type BatchHeader, isCrcValid, readBatchHeader } from '#broker/protocol/record-batch'
-import { encodeBatch } from '#broker/protocol/record-batch-records'
+
+import { delay, KIB, MIB } from '#broker/base'
+import type { FetchedPartition, Isolation } from '#broker/client'
+import {
+  type BatchHeader,
+  encodeBatch,
+  isCrcValid,
+  KafkaError,
+  type LegacyEntry,
+  openLegacyEntry,
+  readBatchHeader,
+  splitLogEntries,
+} from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
-import type { ThreadClient } from '../../cluster/view/client-cache.ts'
-import { Outage } from '../../cluster/view/outage.ts'
+import { Outage, type ThreadClient } from '../../cluster/index.ts'
 
 /** Each partition is read on a connection of its own. */
 export const MAX_PARALLEL_PARTITIONS = 8

@@ -3,16 +3,24 @@
  * Invariant: each character of JSON is white space, punctuation, or a part of a name or a value that this class has judged.
  */
 
-import { assert } from '#broker/base/assert'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { getJsonProperty, type JsonNode, listJsonProperties } from '#broker/data/json/json-node'
-import { ROOT_PLACE, type RulePlace } from '#broker/data/masking/field-rules'
-import { CONNECT_SCHEMA_KEYS, CONNECTOR_CONFIG, Masker } from '#broker/data/masking/masker'
-import { BYTE_MARKS } from '#broker/data/paths/byte-marks'
-import { isEnvelope } from '#broker/data/paths/is-envelope'
-import { ValueView } from '#broker/data/paths/value-view'
-import { readOperation } from '#broker/data/paths/wrappers'
-import { MASK } from '#broker/data/text/mask'
+import { assert, BoundedCache } from '#broker/base'
+import {
+  BYTE_MARKS,
+  getJsonProperty,
+  isEnvelope,
+  type JsonNode,
+  listJsonProperties,
+  MASK,
+  readOperation,
+  ValueView,
+} from '#broker/data'
+import {
+  CONNECT_SCHEMA_KEYS,
+  CONNECTOR_CONFIG,
+  Masker,
+  ROOT_PLACE,
+  type RulePlace,
+} from '#broker/data/masking'
 import type { MaskingRules } from '#contract/app/settings'
 import { NO_FIELD_LABELS } from '#contract/kafka/exact-copy'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded, parseOrNull } from '../embedded-json.ts'

@@ -1,13 +1,17 @@
 /** Reads an Avro object container file. Each value becomes the JSON that the message browser would show. */
 import { type FileHandle, open } from 'node:fs/promises'
-import { MIB } from '#broker/base/units'
-import { PayloadError } from '#broker/data/payload-error'
-import { parseAvroSchema } from '#broker/data/serde/avro/avro-codec'
-import { CONTAINER_CODECS, readContainerHeader, SYNC_BYTES } from '#broker/data/serde/avro/avro-container'
-import { AvroCursor } from '#broker/data/serde/avro/avro-cursor'
-import type { AvroType } from '#broker/data/serde/avro/avro-type'
-import { compileReader } from '#broker/data/serde/avro/compile-reader'
-import { isOutputLimitError, OutputTooLargeError } from '#broker/protocol/compression/malformed'
+import { MIB } from '#broker/base'
+import { PayloadError } from '#broker/data'
+import {
+  AvroCursor,
+  type AvroType,
+  CONTAINER_CODECS,
+  compileReader,
+  parseAvroSchema,
+  readContainerHeader,
+  SYNC_BYTES,
+} from '#broker/data/serde'
+import { isOutputLimitError, OutputTooLargeError } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { FileRow, FileRows } from './file-rows.ts'
 import { type InputFile, toDamageError } from './input-file.ts'

@@ -1,5 +1,5 @@
 /** Reads the lines of kafka-console-consumer (KIP-431): timestamp, partition, offset, headers, key and value. */
-import { isJson } from '#broker/data/serde/text-decoder'
+import { isJson } from '#broker/data/serde'
 import type { Cell, FileRow } from './file-rows.ts'
 import { readLines } from './json-rows.ts'
 import type { TextReader } from './text-reader.ts'

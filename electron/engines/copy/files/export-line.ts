@@ -1,10 +1,10 @@
 /** Converts records to the lines of an export. */
 
-import { int64ToJson } from '#broker/base/int64'
-import type { MaskContext, Masker } from '#broker/data/masking/masker'
-import { isJson, readText } from '#broker/data/serde/text-decoder'
-import { MASK } from '#broker/data/text/mask'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { int64ToJson } from '#broker/base'
+import { MASK } from '#broker/data'
+import type { MaskContext, Masker } from '#broker/data/masking'
+import { isJson, readText } from '#broker/data/serde'
+import type { SchemaIdOrGuid } from '#broker/protocol'
 import type { FileTarget } from '#contract/kafka/copy'
 import {
   recordAsCsv,
@@ -13,8 +13,8 @@ import {
   type TextPayload,
   type TextRecord,
 } from '#logic/records/record-text'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import { showsNumberKey } from '../../read/filters/masked-view.ts'
+import type { PayloadPart } from '../../decode/index.ts'
+import { showsNumberKey } from '../../read/index.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { PARTS, type SourceRecord } from '../source-record.ts'
 import { findOriginal, listSchemaIds, type Original } from './original.ts'

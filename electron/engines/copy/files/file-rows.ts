@@ -1,5 +1,5 @@
 /** The rows of a file, in a form that is the same for all formats. */
-import { jsonStringsOr } from '#broker/data/paths/json-tokens'
+import { jsonStringsOr } from '#broker/data'
 import type { FileLayout } from '#contract/kafka/copy'
 
 /** Null is a missing value. */

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { open, rm, truncate } from 'node:fs/promises'
-import { rename } from '#broker/system/files/held-files'
+import { rename } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { FileTarget } from '#contract/kafka/copy'
 import { CSV_HEADER } from '#logic/records/record-text'

@@ -1,13 +1,16 @@
 /** Encodes the text of a file with a schema. Where the file does not tell the type of a value, the schema decides. */
 
-import { findJsonRoot, findJsonValue, type JsonSpan, readJsonScalar } from '#broker/data/paths/json-outline'
-import { listChildren } from '#broker/data/paths/wrappers'
-import type { AvroType } from '#broker/data/serde/avro/avro-type'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { quoteValue } from '#broker/data/text/quoted-text'
+import {
+  findJsonRoot,
+  findJsonValue,
+  type JsonSpan,
+  listChildren,
+  quoteValue,
+  readJsonScalar,
+} from '#broker/data'
+import { type AvroType, isJson, type SchemaCodec } from '#broker/data/serde'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
-import { tryEncodeText } from '../../write/encode-text.ts'
+import { tryEncodeText } from '../../write/index.ts'
 import { isBase64, listReadings } from './columns/column-types.ts'
 import { nestColumns } from './columns/nest-columns.ts'
 import { type Cell, toCellJson } from './file-rows.ts'

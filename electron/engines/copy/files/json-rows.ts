@@ -1,14 +1,14 @@
 /** Splits plain lines, JSON lines and JSON documents into rows. Numbers and nested values keep their exact text. */
 
-import { findJsonError } from '#broker/data/json/json-node'
-import { JsonSplitter } from '#broker/data/json/json-splitter'
 import {
+  findJsonError,
   findJsonRoot,
   type JsonSpan,
+  JsonSplitter,
   listJsonChildren,
   readJsonScalar,
-} from '#broker/data/paths/json-outline'
-import { isJson } from '#broker/data/serde/text-decoder'
+} from '#broker/data'
+import { isJson } from '#broker/data/serde'
 import { lineNumberAt } from '#logic/files/text-file'
 import { type Cell, type FileRow, INVALID_TEXT_PROBLEM, removeJsonLayout } from './file-rows.ts'
 import { checkRowLength, type TextReader } from './text-reader.ts'

@@ -1,17 +1,12 @@
 /** Finds the schemas with which an import encodes text. */
 
-import { findSubject } from '#broker/client/registry/find-subject'
-import { withConditions } from '#broker/client/registry/write-rules'
-import { parseAvroSchema } from '#broker/data/serde/avro/avro-codec'
-import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
+import { findSubject, withConditions } from '#broker/client'
+import { openSchemaCodec, parseAvroSchema } from '#broker/data/serde'
 import type { TopicTarget } from '#contract/kafka/copy'
 import { MAX_RECORD_TYPES } from '#contract/kafka/producing'
 import type { PartPlan } from '#contract/types/write-plan'
-import type { SchemaDecoders } from '../../decode/schema-decoders.ts'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import { checkWriteRules } from '../../write/check-write-rules.ts'
-import { chooseType } from '../../write/choose-type.ts'
-import type { TopicFitter } from '../../write/topic-fitter.ts'
+import type { PayloadPart, SchemaDecoders } from '../../decode/index.ts'
+import { checkWriteRules, chooseType, type TopicFitter } from '../../write/index.ts'
 import type { TargetSchema } from './fit-schema.ts'
 
 export type Encoding = TargetSchema & { readonly subject: string; readonly name: string }

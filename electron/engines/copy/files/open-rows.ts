@@ -1,6 +1,6 @@
 /** Detects the format of a file, and opens its rows. */
 import path from 'node:path'
-import { isJson } from '#broker/data/serde/text-decoder'
+import { isJson } from '#broker/data/serde'
 import { AppError, listChoices } from '#contract/errors'
 import type { FileSource, ImportFormat } from '#contract/kafka/copy'
 import { FORMAT_LABELS } from '#logic/copies/file-layout'

@@ -4,8 +4,8 @@
  */
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
-import { restoreCsvText } from '#broker/data/text/csv-text'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { restoreCsvText } from '#broker/data'
+import type { SchemaIdOrGuid } from '#broker/protocol'
 import type { FileTarget } from '#contract/kafka/copy'
 import type { TextPayload, TextRecord } from '#logic/records/record-text'
 import { PortableSchema } from '../schemas/portable-schema.ts'

@@ -2,8 +2,7 @@
 import { createReadStream } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import type { DuckDBConnection, DuckDBType } from '@duckdb/node-api'
-import { describeError } from '#broker/base/logger'
-import { MIB } from '#broker/base/units'
+import { describeError, MIB } from '#broker/base'
 import {
   openDuckDb,
   quotePath,
@@ -11,7 +10,7 @@ import {
   streamTexts,
   warnOfRoundedColumnsSql,
   writeLargeParquetSql,
-} from '#broker/system/files/parquet'
+} from '#broker/system'
 import { AppError } from '#contract/errors'
 import { classifySqlType, formatValueAsJson, quoteIdentifier } from '#logic/sql/sql-text'
 import type { Cell, FileRow, FileRows } from './file-rows.ts'

@@ -3,14 +3,11 @@
  * That format is the one in which the original bytes show the exported text, as its checksum proves.
  */
 
-import { isInternalFormat } from '#broker/data/serde/formats/internal-records'
-import { ConnectEnvelopeCodec } from '#broker/data/serde/model/connect-envelope'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { restoreCsvText } from '#broker/data/text/csv-text'
+import { restoreCsvText } from '#broker/data'
+import { ConnectEnvelopeCodec, isInternalFormat, isJson } from '#broker/data/serde'
 import { describeFormat, FormatName, type PayloadFormat } from '#contract/types/payload-formats'
-import { decodeAs, isUtf8, openOwnCodec } from '../../decode/payload-format.ts'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import { type TextEncoding, tryEncodeText } from '../../write/encode-text.ts'
+import { decodeAs, isUtf8, openOwnCodec, type PayloadPart } from '../../decode/index.ts'
+import { type TextEncoding, tryEncodeText } from '../../write/index.ts'
 import type { FileSchemas } from '../schemas/source-schemas.ts'
 import { BadRecordError } from '../source-record.ts'
 import { isBase64 } from './columns/column-types.ts'

@@ -1,11 +1,10 @@
 /** Converts the row of a file to a record. */
 
 import { isUtf8 } from 'node:buffer'
-import { int64FromJson } from '#broker/base/int64'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { quoteValue } from '#broker/data/text/quoted-text'
-import { NANOS_PER_MS, parseEpoch, parseIsoTimeMs } from '#broker/data/time/record-time'
-import type { RecordHeader } from '#broker/protocol/record'
+import { int64FromJson } from '#broker/base'
+import { NANOS_PER_MS, parseEpoch, parseIsoTimeMs, quoteValue } from '#broker/data'
+import { isJson } from '#broker/data/serde'
+import type { RecordHeader } from '#broker/protocol'
 import type { ColumnMapping } from '#contract/kafka/copy'
 import { Int64 } from '#contract/values'
 import { normalizeColumnName } from '#logic/files/text-table'

@@ -1,6 +1,6 @@
 /** Reads a text file of any size in pieces, in the chosen or the detected encoding. */
 
-import type { Encoding } from '#broker/data/text/text-encoding'
+import type { Encoding } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { detectEncoding } from '#logic/files/detect-encoding'
 import { unwrapText } from '#logic/files/text-file'

@@ -1,11 +1,6 @@
 /** Recognizes the exports of other tools, and brings their rows into the form of Loupe's own. */
-import {
-  findJsonRoot,
-  type JsonSpan,
-  listJsonChildren,
-  readJsonScalar,
-} from '#broker/data/paths/json-outline'
-import { isJson } from '#broker/data/serde/text-decoder'
+import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#broker/data'
+import { isJson } from '#broker/data/serde'
 import { BadRecordError } from '../source-record.ts'
 import { type Cell, type Cells, type FileRow, type GoodRow, toJsonObject } from './file-rows.ts'
 import { readJsonCells, readNestedCells } from './json-rows.ts'

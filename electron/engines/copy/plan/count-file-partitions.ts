@@ -1,6 +1,6 @@
 /** A new topic needs as many partitions as the whole file names, and parsing a file twice would double the time of its import. */
 import fs from 'node:fs'
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import type { FileLayout } from '#contract/kafka/copy'
 
 /** How an export starts each line. */

@@ -1,6 +1,6 @@
 /** Collects what masking does to each field of some records. A field that is not proven to be replaced is listed as readable. */
 import type { MaskedFields } from '#contract/kafka/exact-copy'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+import type { PayloadPart } from '../../decode/index.ts'
 
 /** The keys of a map can give each record new fields. Beyond this limit, `*` stands for the rest of a topic. */
 const MAX_LISTED_FIELDS = 10_000

@@ -1,7 +1,7 @@
 /** Notices when a copy gives different keys the same value. */
 import { hash } from 'node:crypto'
 import { crc32 } from 'node:zlib'
-import { murmur2 } from '#broker'
+import { murmur2 } from '#broker/client'
 import { type AppError, refusal } from '#contract/errors'
 import { allowChoice } from '#contract/types/write-plan'
 

@@ -3,17 +3,13 @@
  * value counts as replaced only if the result shows that: it is a mask, or it has changed at a place that a rule names.
  */
 
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { JsonNode } from '#broker/data/json/json-node'
-import { compileName } from '#broker/data/masking/field-rules'
-import { Masker } from '#broker/data/masking/masker'
-import { ValueView } from '#broker/data/paths/value-view'
-import { findEnvelope, readOperation } from '#broker/data/paths/wrappers'
-import { MASK } from '#broker/data/text/mask'
+import { BoundedCache } from '#broker/base'
+import { findEnvelope, type JsonNode, MASK, readOperation, ValueView } from '#broker/data'
+import { compileName, Masker } from '#broker/data/masking'
 import type { CopyRule } from '#contract/kafka/copy'
 import type { MaskedFields } from '#contract/kafka/exact-copy'
 import type { TextPayload, TextRecord } from '#logic/records/record-text'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+import type { PayloadPart } from '../../decode/index.ts'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded } from '../embedded-json.ts'
 import { findSchemaNames } from '../exact/schema-names.ts'
 import { toTextRecord } from '../files/export-line.ts'

@@ -1,8 +1,9 @@
 /** Runs a copy on a sample without writing anything, and estimates the whole from it. */
 
-import { type OffsetRange, systemRuntime } from '#broker'
-import { Masker } from '#broker/data/masking/masker'
-import { openEnvelope } from '#broker/data/paths/wrappers'
+import type { OffsetRange } from '#broker/client'
+import { openEnvelope } from '#broker/data'
+import { Masker } from '#broker/data/masking'
+import { systemRuntime } from '#broker/system'
 import { approximate, mergeCaveats } from '#contract/caveat'
 import { AppError, refusal } from '#contract/errors'
 import { exactFigure, withDoubt } from '#contract/figure'
@@ -11,12 +12,15 @@ import { PREVIEW_CHARACTERS, WIDE_PREVIEW_CHARACTERS } from '#contract/kafka/mes
 import { describeLayout } from '#logic/copies/file-layout'
 import { readInteger } from '#logic/records/hex-text'
 import type { TextPayload } from '#logic/records/record-text'
-import { formatHex } from '../../decode/payload-format.ts'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import { describeHeldRanges, waitForTransactions } from '../../read/held-records.ts'
-import { narrowSample } from '../../read/narrow-sample.ts'
-import { countOffsets, limitRanges } from '../../read/scan-ranges.ts'
-import { addMargin } from '../../read/time-range.ts'
+import { formatHex, type PayloadPart } from '../../decode/index.ts'
+import {
+  addMargin,
+  countOffsets,
+  describeHeldRanges,
+  limitRanges,
+  narrowSample,
+  waitForTransactions,
+} from '../../read/index.ts'
 import { createLineConverter, toTextRecord } from '../files/export-line.ts'
 import { requireDuckDb } from '../files/parquet.ts'
 import { type Clients, describeRegistries, openSource } from '../open-source.ts'

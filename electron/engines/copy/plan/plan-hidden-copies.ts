@@ -1,9 +1,9 @@
 /** Learns from the sample which places of a record repeat a value that the rules hide. */
 
-import { LONG_BYTES } from '#broker/base/units'
-import { ValueView } from '#broker/data/paths/value-view'
-import { readText } from '#broker/data/serde/text-decoder'
-import { hasWord } from '../../read/filters/distinctive-text.ts'
+import { LONG_BYTES } from '#broker/base'
+import { ValueView } from '#broker/data'
+import { readText } from '#broker/data/serde'
+import { hasWord } from '../../read/index.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { Pipeline } from '../pipeline.ts'
 import type { SourceRecord } from '../source-record.ts'

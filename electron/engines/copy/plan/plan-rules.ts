@@ -1,7 +1,7 @@
 /** Judges what the rules of a copy have done to its sample, and what stays readable. */
 
-import type { Masker } from '#broker/data/masking/masker'
-import { ValueView } from '#broker/data/paths/value-view'
+import { ValueView } from '#broker/data'
+import type { Masker } from '#broker/data/masking'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError, refusal } from '#contract/errors'
 import type { CopyRule } from '#contract/kafka/copy'

@@ -1,14 +1,11 @@
 /** Makes the `WritePlan` of a copy or an import. */
-import { type KafkaClient, systemRuntime } from '#broker'
+import type { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import type { TopicTarget } from '#contract/kafka/copy'
 import { MAX_RECORD_TYPES } from '#contract/kafka/producing'
 import { type PartPlan, type WritePlan, withPartitioner } from '#contract/types/write-plan'
-import { openRegistry } from '../../decode/open-registry.ts'
-import { SchemaDecoders } from '../../decode/schema-decoders.ts'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import { planWrite } from '../../write/plan-write.ts'
-import { readSampledPayloads } from '../../write/read-sampled-payloads.ts'
-import { readTopicSample } from '../../write/topic-sample.ts'
+import { openRegistry, type PayloadPart, SchemaDecoders } from '../../decode/index.ts'
+import { planWrite, readSampledPayloads, readTopicSample } from '../../write/index.ts'
 import type { TopicFacts } from '../target/target-topic.ts'
 
 interface TargetContext {

@@ -1,13 +1,12 @@
 /** Decides how a copy writes to a topic, and finds what the user should know first. */
 
-import { type KafkaClient, type OffsetRange, systemRuntime } from '#broker'
-import type { RegistryEndpoint } from '#broker/client/registry/registry-client'
+import type { KafkaClient, OffsetRange, RegistryEndpoint } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { CopyRule, TopicTarget } from '#contract/kafka/copy'
 import { type TopicConfigs, type WritePlan, withPartitioner } from '#contract/types/write-plan'
-import { detectPartitioner, MIN_KEYS, PARTITIONERS } from '../../cluster/view/key-partition.ts'
-import { CURRENT_TIME, TopicRules } from '../../write/topic-rules.ts'
-import { readNewest } from '../../write/topic-sample.ts'
+import { detectPartitioner, MIN_KEYS, PARTITIONERS } from '../../cluster/index.ts'
+import { CURRENT_TIME, readNewest, TopicRules } from '../../write/index.ts'
 import type { Clients } from '../open-source.ts'
 import type { SourceRecord } from '../source-record.ts'
 import {

@@ -1,9 +1,9 @@
 /** Finds out whether the decoded text of a key or value shows all of its bytes. */
 
-import { readContainerHeader } from '#broker/data/serde/avro/avro-container'
+import { readContainerHeader } from '#broker/data/serde'
 import { NO_FIELD_LABELS } from '#contract/kafka/exact-copy'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import { tryEncodeText } from '../../write/encode-text.ts'
+import type { PayloadPart } from '../../decode/index.ts'
+import { tryEncodeText } from '../../write/index.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { encodeLike } from '../schemas/source-schemas.ts'
 import { BadRecordError } from '../source-record.ts'

@@ -1,6 +1,6 @@
 /** Reports the rules that find nothing in the sample. A mask with a typing error would copy in clear what it should hide. */
 
-import { findNearestName } from '#broker/data/text/nearest-name'
+import { findNearestName } from '#broker/data'
 import type { CopyRule } from '#contract/kafka/copy'
 import { pathText } from '#logic/filter/condition'
 import { findNearestField, sampleFields } from '#logic/records/field-samples'

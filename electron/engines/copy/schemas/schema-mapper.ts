@@ -1,18 +1,22 @@
 /** Finds the id of each source schema in the target's registry, and registers the schemas that it lacks. */
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { findSubject } from '#broker/client/registry/find-subject'
-import { listLostFields, withoutFields } from '#broker/client/registry/open-fields'
-import type { RegistryClient } from '#broker/client/registry/registry-client'
-import { parseSubject } from '#broker/client/registry/subject-name'
-import type { RegisteredVersion, WholeSchema } from '#broker/client/registry/whole-schema'
-import { listWriteRules } from '#broker/client/registry/write-rules'
-import { asSentence } from '#broker/data/text/sentence'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { BoundedCache } from '#broker/base'
+import {
+  findSubject,
+  listLostFields,
+  listWriteRules,
+  parseSubject,
+  type RegisteredVersion,
+  type RegistryClient,
+  type WholeSchema,
+  withoutFields,
+} from '#broker/client'
+import { asSentence } from '#broker/data'
+import type { SchemaIdOrGuid } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { SchemaMapping } from '#contract/kafka/copy'
 import { inParallel } from '../../../runtime/in-parallel.ts'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import { checkWriteRules } from '../../write/check-write-rules.ts'
+import type { PayloadPart } from '../../decode/index.ts'
+import { checkWriteRules } from '../../write/index.ts'
 import { BadRecordError, LoadNeeded, PARTS } from '../source-record.ts'
 import type { Definition, PortableSchema } from './portable-schema.ts'
 import type { SourceSchemas } from './source-schemas.ts'

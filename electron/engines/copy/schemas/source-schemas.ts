@@ -1,22 +1,29 @@
 /** The schemas of a source: those of its registry, or those that a file carries. */
-import { systemRuntime } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { compileConditions } from '#broker/client/registry/cel-conditions'
-import { parseSubject } from '#broker/client/registry/subject-name'
-import { listConditions } from '#broker/client/registry/write-rules'
-import type { AnySchemas, SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
-import { openCodecOfKey } from '#broker/data/serde/vendor-codec'
-import { isVendorKey } from '#broker/data/serde/vendor-frame'
-import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol/schema-frame'
-import { nullIfStatus } from '#broker/system/http/service-error'
+
+import { describeError } from '#broker/base'
+import { compileConditions, listConditions, parseSubject } from '#broker/client'
+import {
+  type AnySchemas,
+  isVendorKey,
+  openCodecOfKey,
+  type SchemaCodec,
+  type SchemaText,
+} from '#broker/data/serde'
+import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol'
+import { nullIfStatus, systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
-import { LatestSchemas } from '../../decode/latest-schemas.ts'
-import { type Registries, type SchemaDecoder, SchemaDecoders } from '../../decode/schema-decoders.ts'
-import type { PayloadWithDecoder, Schemas } from '../../decode/schema-matcher.ts'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import { forOneRead, type SchemaLoader } from '../../decode/waiting-schemas.ts'
-import { checkWriteRules } from '../../write/check-write-rules.ts'
-import { tryEncodeText } from '../../write/encode-text.ts'
+import {
+  forOneRead,
+  LatestSchemas,
+  type PayloadPart,
+  type PayloadWithDecoder,
+  type Registries,
+  type SchemaDecoder,
+  SchemaDecoders,
+  type SchemaLoader,
+  type Schemas,
+} from '../../decode/index.ts'
+import { checkWriteRules, tryEncodeText } from '../../write/index.ts'
 import { BadRecordError, LoadNeeded, PARTS } from '../source-record.ts'
 import type { PortableSchema } from './portable-schema.ts'
 

@@ -1,12 +1,17 @@
 /** The requests of a `SchemaMapper` to the target's registry. Each question is asked once. A failure is not kept. */
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { askVerdict } from '#broker/client/registry/ask-verdict'
-import type { RegistryClient } from '#broker/client/registry/registry-client'
-import { addVersion, lookUp, readVersion } from '#broker/client/registry/subject-versions'
-import type { RegisteredVersion, WholeSchema } from '#broker/client/registry/whole-schema'
-import { nullIfStatus } from '#broker/system/http/service-error'
+import { BoundedCache } from '#broker/base'
+import {
+  addVersion,
+  askVerdict,
+  lookUp,
+  type RegisteredVersion,
+  type RegistryClient,
+  readVersion,
+  type WholeSchema,
+} from '#broker/client'
+import { nullIfStatus } from '#broker/system'
 import { AppError } from '#contract/errors'
-import { RegistryReader } from '../../decode/registry-reader.ts'
+import { RegistryReader } from '../../decode/index.ts'
 
 const MAX_ANSWERS = 1_000
 

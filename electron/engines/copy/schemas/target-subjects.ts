@@ -5,16 +5,15 @@
  * The records do not depend on this. A subject that exists is left alone, because an old schema would become its latest
  * version. A registry that refuses or does not answer gives a caveat, and does not stop the copy.
  */
-import { describeError } from '#broker/base/logger'
-import { readVersion } from '#broker/client/registry/subject-versions'
-import { isVendorKey } from '#broker/data/serde/vendor-frame'
-import { asSentence } from '#broker/data/text/sentence'
-import { nullIfStatus } from '#broker/system/http/service-error'
+import { describeError } from '#broker/base'
+import { readVersion } from '#broker/client'
+import { asSentence } from '#broker/data'
+import { isVendorKey } from '#broker/data/serde'
+import { nullIfStatus } from '#broker/system'
 import { approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { SchemaMapping, TopicTarget } from '#contract/kafka/copy'
-import { openRegistry } from '../../decode/open-registry.ts'
-import { findSchemaPayload } from '../../decode/schema-payload.ts'
+import { findSchemaPayload, openRegistry } from '../../decode/index.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { Pipeline } from '../pipeline.ts'
 import type { ConverterOptions } from '../record-converter.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { BatchSendError } from '#broker'
+import { BatchSendError } from '#broker/client'
 import { Arrivals } from './arrivals.ts'
 
 /** The first character of an id is the partition of its record. */

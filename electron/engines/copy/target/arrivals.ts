@@ -4,8 +4,7 @@
  * Invariant: a record is listed only if all earlier records of its partition have arrived, so a retry keeps their order.
  */
 
-import { type BatchRecord, BatchSendError, type OffsetRange } from '#broker'
-import type { SentBatch } from '#broker/client/producer/producer-types'
+import { type BatchRecord, BatchSendError, type OffsetRange, type SentBatch } from '#broker/client'
 import { toRanges } from './offset-set.ts'
 
 /** The records of one write. `idOf` names a record by its place in the source, which is the same in each run. */

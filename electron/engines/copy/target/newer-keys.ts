@@ -1,12 +1,12 @@
 /** Keeps a copy from replacing a newer value or a deletion in a compacted topic with an old record. */
-import type { KafkaClient } from '#broker'
-import { countOf } from '#broker/base/count-of'
-import { MIB } from '#broker/base/units'
-import type { RecordView } from '#broker/protocol/record'
+
+import { countOf, MIB } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import type { RecordView } from '#broker/protocol'
 import { advice, type Caveat } from '#contract/caveat'
 import { type Choice, refusal } from '#contract/errors'
 import { allowChoice } from '#contract/types/write-plan'
-import { readNewest } from '../../write/topic-sample.ts'
+import { readNewest } from '../../write/index.ts'
 import { LoadNeeded } from '../source-record.ts'
 import type { Decisions } from '../worker-contract.ts'
 import type { OwnProducers } from './own-producers.ts'

@@ -1,6 +1,5 @@
 /** Offsets of a copy's target that the acknowledgements of the copy do not explain. */
-import type { KafkaClient, OffsetRange } from '#broker'
-import type { SentBatch } from '#broker/client/producer/producer-types'
+import type { KafkaClient, OffsetRange, SentBatch } from '#broker/client'
 
 /** The end of a range that includes all future records. */
 export const NO_END = Number.MAX_SAFE_INTEGER

@@ -1,9 +1,9 @@
 /** Prepares a run to a topic: creates the topic, opens the writer, and opens the source at the last commit. */
 
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { withPartitioner } from '#contract/types/write-plan'
-import { withFurtherTombstones } from '../../write/keys/key-follower.ts'
+import { withFurtherTombstones } from '../../write/index.ts'
 import type { Checkpoint, CheckpointStore } from '../checkpoint.ts'
 import { type Clients, describeRegistries, type openSource } from '../open-source.ts'
 import { countFilePartitions } from '../plan/count-file-partitions.ts'

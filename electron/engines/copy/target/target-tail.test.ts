@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { NO_END } from './offset-set.ts'
 import { TargetTail } from './target-tail.ts'
 

@@ -4,8 +4,9 @@
  * Invariant: each record of the copy after the last commit is either listed by `Arrivals`, or is at one of these offsets.
  */
 import { hash } from 'node:crypto'
-import { type BatchRecord, type KafkaClient, type OffsetRange, systemRuntime } from '#broker'
-import { waitUntil } from '#broker/base/wait-until'
+import { waitUntil } from '#broker/base'
+import type { BatchRecord, KafkaClient, OffsetRange } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { AppError, refusal } from '#contract/errors'
 import { allowChoice, type TopicConfigs } from '#contract/types/write-plan'
 import { readOffsets } from '../read-offsets.ts'

@@ -1,17 +1,19 @@
 /** Looks up the target topic and its cluster, and creates the topic. */
 
 import { randomUUID } from 'node:crypto'
-import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
+import type { KafkaClient } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import { findCoordinator } from '#broker/protocol/generated/find-coordinator'
+import { systemRuntime } from '#broker/system'
 import { COPY_ID_PREFIX } from '#contract/kafka/copy'
 import type { TopicConfigs } from '#contract/types/write-plan'
 import {
   addOfflineCoordinators,
   OFFSETS_TOPIC,
   TRANSACTIONS_TOPIC,
-} from '../../cluster/view/missing-coordinators.ts'
-import { waitForLeaders } from '../../cluster/view/wait-for-leaders.ts'
-import { readConfigs } from '../../write/topic-sample.ts'
+  waitForLeaders,
+} from '../../cluster/index.ts'
+import { readConfigs } from '../../write/index.ts'
 import { cannotResume } from '../cannot-resume.ts'
 
 /** Maximum number of partitions that a file can make Loupe create. */

@@ -2,9 +2,9 @@
  * Follows what other producers write to a compacted target during a run. It compares the end offsets with the acknowledgements of
  * the run, and reads only the offsets that these do not explain. It does so beside the writes, which therefore keep their speed.
  */
-import { type KafkaClient, systemRuntime } from '#broker'
-import type { SentBatch } from '#broker/client/producer/producer-types'
-import type { RecordView } from '#broker/protocol/record'
+import type { KafkaClient, SentBatch } from '#broker/client'
+import type { RecordView } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { readOffsets } from '../read-offsets.ts'
 import { NO_END, OffsetSet, readEndOffsets, spanRanges, toRanges } from './offset-set.ts'

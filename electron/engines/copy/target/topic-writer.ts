@@ -6,12 +6,12 @@ import {
   BatchSendError,
   type KafkaClient,
   type Producer,
+  RefusedRecordError,
+  type SentBatch,
   type TransactionalProducer,
-} from '#broker'
-import { RefusedRecordError } from '#broker/client/producer/produce-response'
-import type { SentBatch } from '#broker/client/producer/producer-types'
-import { asSentence } from '#broker/data/text/sentence'
-import type { CompressionName } from '#broker/protocol/compression/codec'
+} from '#broker/client'
+import { asSentence } from '#broker/data'
+import type { CompressionName } from '#broker/protocol'
 import { COPY_ID_PREFIX } from '#contract/kafka/copy'
 import type { TopicConfigs } from '#contract/types/write-plan'
 import { cannotResume } from '../cannot-resume.ts'

@@ -1,4 +1,4 @@
-import type { OffsetRange } from '#broker'
+import type { OffsetRange } from '#broker/client'
 import { type Caveat } from '#contract/caveat'
 import type { SchemaMapping } from '#contract/kafka/copy'
 import type { Checkpoint } from '../checkpoint.ts'

@@ -1,18 +1,29 @@
 /** Compiles the rules of a copy to functions that change a record. */
 
-import { type JsonNode, MAX_JSON_DEPTH } from '#broker/data/json/json-node'
-import { compileName, ROOT_PLACE } from '#broker/data/masking/field-rules'
-import { Masker } from '#broker/data/masking/masker'
-import { findLabelledValues, type IsWanted, replaceRanges } from '#broker/data/masking/text-labels'
-import { ANY_CHILD, isIndex, type PathOptions, ValueView } from '#broker/data/paths/value-view'
-import { findEnvelope } from '#broker/data/paths/wrappers'
-import { isJson, readText } from '#broker/data/serde/text-decoder'
-import { MASK } from '#broker/data/text/mask'
-import { isUnavailableJson } from '#broker/data/text/unavailable-value'
+import {
+  ANY_CHILD,
+  findEnvelope,
+  isIndex,
+  isUnavailableJson,
+  type JsonNode,
+  MASK,
+  MAX_JSON_DEPTH,
+  type PathOptions,
+  ValueView,
+} from '#broker/data'
+import {
+  compileName,
+  findLabelledValues,
+  type IsWanted,
+  Masker,
+  ROOT_PLACE,
+  replaceRanges,
+} from '#broker/data/masking'
+import { isJson, readText } from '#broker/data/serde'
 import type { MaskingRules } from '#contract/app/settings'
 import type { CopyRule } from '#contract/kafka/copy'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import { showsNumberKey } from '../../read/filters/masked-view.ts'
+import type { PayloadPart } from '../../decode/index.ts'
+import { showsNumberKey } from '../../read/index.ts'
 import { parseOrNull } from '../embedded-json.ts'
 import type { RulePlan } from '../plan/rule-plan.ts'
 import type { PartRule } from '../plan/unused-rules.ts'

@@ -1,16 +1,14 @@
 /** Says which values a field of Connect's model allows, by its type and its logical name. */
 
-import { fieldsOf } from '#broker/base/objects'
-import { DAY_MS } from '#broker/base/units'
-import type { ValueView } from '#broker/data/paths/value-view'
+import { DAY_MS, fieldsOf } from '#broker/base'
+import { isUnavailableJson, UNAVAILABLE_PARAMETER, type ValueView } from '#broker/data'
 import {
   CONNECT_TIME_TYPES,
   DECIMAL_NAME,
+  isJson,
   readDecimalParameters,
   VARIABLE_DECIMAL_NAME,
-} from '#broker/data/serde/model/connect-types'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { isUnavailableJson, UNAVAILABLE_PARAMETER } from '#broker/data/text/unavailable-value'
+} from '#broker/data/serde'
 
 export const UUID_NAME = 'io.debezium.data.Uuid'
 

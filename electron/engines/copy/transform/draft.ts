@@ -1,12 +1,10 @@
 /** A record while the rules change it. A part that no rule changes keeps its bytes. */
 
-import type { Int64 } from '#broker/base/int64'
-import type { InnerParts } from '#broker/data/serde/inner-bytes'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { MASK } from '#broker/data/text/mask'
-import type { RecordHeader } from '#broker/protocol/record'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+import type { Int64 } from '#broker/base'
+import { MASK } from '#broker/data'
+import { type InnerParts, isJson, type SchemaCodec } from '#broker/data/serde'
+import type { RecordHeader } from '#broker/protocol'
+import type { PayloadPart } from '../../decode/index.ts'
 import { findFileCodec } from '../exact/schema-names.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { BadRecordError, SourceRecord } from '../source-record.ts'

@@ -1,7 +1,6 @@
 /** Changes the values that a `ValueView` has found. All other values keep their exact text. */
 
-import type { JsonNode } from '#broker/data/json/json-node'
-import { ANY_CHILD, isIndex, type PathOptions, type ValueView } from '#broker/data/paths/value-view'
+import { ANY_CHILD, isIndex, type JsonNode, type PathOptions, type ValueView } from '#broker/data'
 
 export class JsonEdit {
   readonly #root: ValueView

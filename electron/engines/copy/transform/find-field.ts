@@ -1,12 +1,14 @@
 /** Finds the Connect type of a value: in the schema of its envelope, or in what a converter has written into a registered schema. */
 
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { fieldsOf, isObject } from '#broker/base/objects'
-import type { ValueView } from '#broker/data/paths/value-view'
-import { DECIMAL_NAME } from '#broker/data/serde/model/connect-types'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { resolveReference, type TextSchema } from '#broker/data/serde/text-schema'
-import { Decimal } from '#broker/data/serde/values/decimal'
+import { BoundedCache, fieldsOf, isObject } from '#broker/base'
+import type { ValueView } from '#broker/data'
+import {
+  DECIMAL_NAME,
+  Decimal,
+  resolveReference,
+  type SchemaCodec,
+  type TextSchema,
+} from '#broker/data/serde'
 import { ConnectField, UUID_NAME } from './connect-field.ts'
 
 /** Each record repeats its schema, and a topic has few different ones. */

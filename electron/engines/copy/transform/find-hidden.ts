@@ -1,6 +1,12 @@
 /** Finds the fields that a mask, a hash or a removal means. Unlike a filter, such a rule must leave no copy of its field. */
-import { ANY_CHILD, isIndex, type PathOptions, type ValueView } from '#broker/data/paths/value-view'
-import { EVENT_FIELD, readOperation } from '#broker/data/paths/wrappers'
+import {
+  ANY_CHILD,
+  EVENT_FIELD,
+  isIndex,
+  type PathOptions,
+  readOperation,
+  type ValueView,
+} from '#broker/data'
 
 const OTHER_ROWS: Readonly<Record<string, string>> = { before: 'after', after: 'before' }
 

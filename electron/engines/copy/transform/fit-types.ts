@@ -3,11 +3,9 @@
  * those of earlier copies. Any other gives way to the first substitute that fits.
  */
 
-import { ValueView } from '#broker/data/paths/value-view'
-import { VARIABLE_DECIMAL_NAME } from '#broker/data/serde/model/connect-types'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { isUnavailableJson } from '#broker/data/text/unavailable-value'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+import { isUnavailableJson, ValueView } from '#broker/data'
+import { type SchemaCodec, VARIABLE_DECIMAL_NAME } from '#broker/data/serde'
+import type { PayloadPart } from '../../decode/index.ts'
 import { readSchemaValues } from '../exact/mask-json.ts'
 import { Pseudonyms } from '../exact/pseudonyms.ts'
 import type { ConnectField } from './connect-field.ts'

@@ -3,17 +3,12 @@
  * hashed, so that different keys stay different. The plan decides that for all records, because a tombstone has no value
  * that could show what its key contains.
  */
-import { ValueView } from '#broker/data/paths/value-view'
-import { readText } from '#broker/data/serde/text-decoder'
+import { ValueView } from '#broker/data'
+import { readText } from '#broker/data/serde'
 import { refusal } from '#contract/errors'
 import { allowChoice } from '#contract/types/write-plan'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
-import {
-  createWordFinder,
-  isDistinctive,
-  listRemoved,
-  replaceWords,
-} from '../../read/filters/distinctive-text.ts'
+import type { PayloadPart } from '../../decode/index.ts'
+import { createWordFinder, isDistinctive, listRemoved, replaceWords } from '../../read/index.ts'
 import { isKeyPlace, type RulePlan } from '../plan/rule-plan.ts'
 import type { Draft, HiddenValue } from './draft.ts'
 import { JsonEdit } from './edit-json.ts'

@@ -1,7 +1,6 @@
 /** Reads and writes what Java's IntegerSerializer and LongSerializer write. */
-import { int64FromJson, readInt64, writeInt64 } from '#broker/base/int64'
-import { LONG_BYTES } from '#broker/base/units'
-import { readText } from '#broker/data/serde/text-decoder'
+import { int64FromJson, LONG_BYTES, readInt64, writeInt64 } from '#broker/base'
+import { readText } from '#broker/data/serde'
 
 /** Returns the digits of 4 or 8 bytes that are no text. With `isCertain`, bytes that look like text count too. */
 export function readIntegerBytes(bytes: Buffer, isCertain = false): string | null {

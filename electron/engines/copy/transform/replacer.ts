@@ -1,10 +1,8 @@
 /** What replaces a value that a rule names. */
 
-import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
-import { PayloadError } from '#broker/data/payload-error'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { MASK } from '#broker/data/text/mask'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+import { type JsonNode, MASK, PayloadError, parseJsonNode } from '#broker/data'
+import { isJson } from '#broker/data/serde'
+import type { PayloadPart } from '../../decode/index.ts'
 import { BadRecordError } from '../source-record.ts'
 import type { Draft } from './draft.ts'
 import { mapScalars } from './edit-json.ts'

@@ -1,6 +1,6 @@
 /** The sentences about what a rule does to one field. A plan and a result show each of them once. */
-import type { ValueView } from '#broker/data/paths/value-view'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+import type { ValueView } from '#broker/data'
+import type { PayloadPart } from '../../decode/index.ts'
 
 const MAX_PATH_CHARACTERS = 200
 

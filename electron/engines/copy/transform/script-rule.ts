@@ -3,9 +3,8 @@
 import { isUtf8 } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
-import { jsonStringsOr } from '#broker/data/paths/json-tokens'
-import { quoteForeign } from '#broker/data/text/quoted-text'
-import { checkRunsAtOnce, compileInSandbox, getErrorMessage } from '../../decode/sandbox.ts'
+import { jsonStringsOr, quoteForeign } from '#broker/data'
+import { checkRunsAtOnce, compileInSandbox, getErrorMessage } from '../../decode/index.ts'
 import { BadRecordError } from '../source-record.ts'
 import type { Draft } from './draft.ts'
 

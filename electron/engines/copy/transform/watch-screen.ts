@@ -1,5 +1,5 @@
 /** Tells a draft what the screen's masking hides in an export, so that the copies of these values are hidden too. */
-import type { Masker } from '#broker/data/masking/masker'
+import type { Masker } from '#broker/data/masking'
 import { PARTS } from '../source-record.ts'
 import type { Draft } from './draft.ts'
 import { listHeaderSpots, listSpots, listTextSpots, rememberMasked, type Spot } from './hidden-copies.ts'

@@ -1,5 +1,5 @@
 /** The services that stay with Docker, and the addresses at which they expect what Loupe replaces. */
-import type { ServiceName } from '#broker'
+import type { ServiceName } from '#broker/launch'
 import type { ComposeService } from '../compose-service.ts'
 import type { Variables } from '../variables.ts'
 

@@ -1,8 +1,8 @@
 /** Stores the override file in the cluster's directory, and tells the user how to start the remaining services. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { isLoopbackAddress } from '#broker/base/ip-address'
-import { replaceFileSync } from '#broker/system/files/replace-file'
+import { isLoopbackAddress } from '#broker/base'
+import { replaceFileSync } from '#broker/system'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import type { ContainerAccess, DockerPlan } from './docker-plan.ts'
 import { planOverride } from './plan-override.ts'

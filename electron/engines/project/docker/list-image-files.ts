@@ -1,6 +1,6 @@
 /** Finds the configuration files that a service's Dockerfile copies from the project into the image. */
 import path from 'node:path'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { textOf } from '../compose-merge.ts'
 import type { ComposeService } from '../compose-service.ts'

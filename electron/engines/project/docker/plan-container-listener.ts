@@ -1,6 +1,6 @@
 /** Chooses the address and the ports of the listener for containers. */
-import { type ContainerOptions, findPortRange } from '#broker'
-import { standInPortOf } from '#broker/launch/stand-in-port'
+import { type ContainerOptions, standInPortOf } from '#broker/launch'
+import { findPortRange } from '#broker/system'
 import { refuse } from '../local-files.ts'
 import type { DockerPlan } from './docker-plan.ts'
 import { findDockerBridge } from './find-docker-bridge.ts'

@@ -4,7 +4,7 @@
  */
 import path from 'node:path'
 import { Document, isNode } from 'yaml'
-import { isIpv4Address, isLoopbackAddress, isWildcardAddress } from '#broker/base/ip-address'
+import { isIpv4Address, isLoopbackAddress, isWildcardAddress } from '#broker/base'
 import { MAX_LOCAL_BROKERS } from '#contract/kafka/local-cluster'
 import { entriesOf, listOf, textOf } from '../compose-merge.ts'
 import type { ComposeService } from '../compose-service.ts'

@@ -1,6 +1,6 @@
 /** Finds the changes that point one container at the cluster: in its variables, its commands and its mounted files. */
 import path from 'node:path'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { listOf, textOf } from '../compose-merge.ts'
 import type { ComposeService } from '../compose-service.ts'

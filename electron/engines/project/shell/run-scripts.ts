@@ -1,9 +1,8 @@
 /** Evaluates the commands of a service without running anything. `shell.ts` explains how doubts spread. */
 
 import type { ArithmeticFor, Case, Command, For, If, Redirection, While } from 'unbash'
-import { assertNever } from '#broker/base/assert'
-import { isStackOverflow } from '#broker/base/is-stack-overflow'
-import { TimeLimitError, TimeLimiter } from '#broker/system/threads/time-limit'
+import { assertNever, isStackOverflow } from '#broker/base'
+import { TimeLimitError, TimeLimiter } from '#broker/system'
 import type { ComposeService } from '../compose-service.ts'
 import { parseWord } from './arithmetic.ts'
 import { assign, DECLARATION, declare } from './builtins.ts'

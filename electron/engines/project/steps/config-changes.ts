@@ -1,6 +1,6 @@
 /** What a change of the dynamic configs of a topic, a broker or a group does, whichever tool asks for it. */
-import type { ConfigChange, ConfigResource } from '#broker/client/admin/admin'
-import { topicConfigs } from '#broker/server/config/topic-configs'
+import type { ConfigChange, ConfigResource } from '#broker/client'
+import { topicConfigs } from '#broker/server'
 import { type Answer, UNKNOWN } from '../shell/shell.ts'
 import { type Action, runStep } from './command.ts'
 import { nameResource, type SetupTopic } from './step.ts'

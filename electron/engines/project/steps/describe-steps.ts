@@ -1,6 +1,6 @@
 /** Turns the result of the file's commands into the sentences of the report. */
-import { assertNever } from '#broker/base/assert'
-import { plural } from '#broker/data/text/format-number'
+import { assertNever } from '#broker/base'
+import { plural } from '#broker/data'
 import type { Setup } from './setup.ts'
 import { nameEntity, nameResource, type Step } from './step.ts'
 

@@ -1,6 +1,6 @@
 /** `kafka-acls`. Source: Kafka's AclCommand. */
-import { describeError } from '#broker/base/logger'
-import { type Acl, matchesFilter, PATTERN } from '#broker/security/acl'
+import { describeError } from '#broker/base'
+import { type Acl, matchesFilter, PATTERN } from '#broker/security'
 import { type Answer, UNKNOWN } from '../shell/shell.ts'
 import { type Action, type Command, noteChange, runStep } from './command.ts'
 import { readAcls } from './read-acls.ts'

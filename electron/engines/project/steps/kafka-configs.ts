@@ -1,7 +1,7 @@
 /** `kafka-configs` and `kafka-storage`. Sources: Kafka's ConfigCommand and StorageTool. */
 
-import type { ConfigResource } from '#broker/client/admin/admin'
-import { parseProperties } from '#broker/data/text/java-properties'
+import type { ConfigResource } from '#broker/client'
+import { parseProperties } from '#broker/data'
 import { isDeploymentConfig } from '../plan-configs.ts'
 import { findKafkaVersion } from '../service-kinds.ts'
 import { type Answer, UNKNOWN } from '../shell/shell.ts'

@@ -1,6 +1,6 @@
 /** `kafka-topics`. Source: Kafka's TopicCommand. */
 import { RE2JS, RE2JSException } from 're2js'
-import { isInternalTopic } from '#broker/server/handlers/internal-topics'
+import { isInternalTopic } from '#broker/server'
 import { findKafkaVersion } from '../service-kinds.ts'
 import { type Answer, UNKNOWN } from '../shell/shell.ts'
 import { type Command, combineAnswers } from './command.ts'

@@ -7,7 +7,7 @@ import {
   PATTERN,
   PERMISSION,
   RESOURCE,
-} from '#broker/security/acl'
+} from '#broker/security'
 import { parseAclCommands } from '#logic/access/parse-acl-commands'
 import { formatShellCommand } from '#logic/shell/shell-command'
 

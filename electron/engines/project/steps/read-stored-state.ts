@@ -1,9 +1,8 @@
 /** Reads the part of a running cluster's state on which the commands of a Compose file can depend. */
-import type { LocalCluster } from '#broker'
-import { getDynamicConfigs } from '#broker/client/admin/configs-admin'
-import { throwFirstError } from '#broker/client/failures'
-import type { KafkaClient } from '#broker/client/library'
+
+import { getDynamicConfigs, type KafkaClient, throwFirstError } from '#broker/client'
 import { metadata } from '#broker/protocol/generated/metadata'
+import type { LocalCluster } from '#broker/server'
 import { nameEntity, nameResource, type StoredState } from './step.ts'
 
 /** The id of the config source DYNAMIC_TOPIC_CONFIG. */

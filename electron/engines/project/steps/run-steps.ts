@@ -3,14 +3,15 @@
  * steps are sent in order. If the cluster refuses a step, the scripts are evaluated again with that failure. The evaluation is
  * deterministic, so the steps before the failure stay the same, and the rest follows `set -e`, `&&` and `||`.
  */
-import { createClientRuntime, internalAccessOf, KafkaError, type LocalCluster } from '#broker'
-import { assertNever } from '#broker/base/assert'
-import { waitUntil } from '#broker/base/wait-until'
-import { throwFirstError } from '#broker/client/failures'
-import { KafkaClient } from '#broker/client/library'
-import { systemClock } from '#broker/system/runtime/system-clock'
+
+import { assertNever, waitUntil } from '#broker/base'
+import { KafkaClient, throwFirstError } from '#broker/client'
+import { createClientRuntime, internalAccessOf } from '#broker/launch'
+import { KafkaError } from '#broker/protocol'
+import type { LocalCluster } from '#broker/server'
+import { systemClock } from '#broker/system'
 import { AppError } from '#contract/errors'
-import { waitForMetadata } from '../../cluster/view/wait-for-metadata.ts'
+import { waitForMetadata } from '../../cluster/index.ts'
 import type { Evaluation, evaluateServices } from './evaluate-services.ts'
 import { readStoredState } from './read-stored-state.ts'
 import { identifyStep } from './setup.ts'

@@ -3,10 +3,10 @@
  * their changes as steps. Evaluating a script cannot wait for the cluster, so a step succeeds unless the cluster has
  * refused it in an earlier evaluation (`run-steps.ts`).
  */
-import { assertNever } from '#broker/base/assert'
-import type { ConfigChange } from '#broker/client/admin/admin'
-import type { Acl } from '#broker/security/acl'
-import type { ScramUser } from '#broker/server/cluster/node-security'
+import { assertNever } from '#broker/base'
+import type { ConfigChange } from '#broker/client'
+import type { Acl } from '#broker/security'
+import type { ScramUser } from '#broker/server'
 import {
   type Credential,
   EMPTY_STATE,

@@ -1,7 +1,7 @@
 /** The changes that the commands of a Compose file make to a cluster, and the state that they start from. */
-import type { ConfigChange, ConfigResource, QuotaChange } from '#broker/client/admin/admin'
-import type { Acl } from '#broker/security/acl'
-import type { ScramUser } from '#broker/server/cluster/node-security'
+import type { ConfigChange, ConfigResource, QuotaChange } from '#broker/client'
+import type { Acl } from '#broker/security'
+import type { ScramUser } from '#broker/server'
 
 export interface SetupTopic {
   readonly name: string

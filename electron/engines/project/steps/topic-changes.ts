@@ -1,7 +1,7 @@
 /** What creating, changing and deleting a topic does to the cluster, whichever tool asks for it. */
 import { isDeepStrictEqual } from 'node:util'
-import { describeError } from '#broker/base/logger'
-import { checkTopicName } from '#broker/server/metadata/topic-name'
+import { describeError } from '#broker/base'
+import { checkTopicName } from '#broker/server'
 import { type Answer, UNKNOWN } from '../shell/shell.ts'
 import { type Action, runStep } from './command.ts'
 import { toConfigs, withoutForeignConfigs } from './config-changes.ts'

@@ -9,13 +9,14 @@
  * Whenever one of these steps is in doubt, the answer is "maybe", because a missed record is worse than a slow search.
  * `byte-clue.test.ts` compares the answers with a full decode.
  */
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { SECONDS_PATTERN } from '#broker/data/time/parse-duration'
+
+import { SECONDS_PATTERN } from '#broker/data'
+import type { SchemaCodec } from '#broker/data/serde'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
 import { findSearchAnchor } from '#logic/filter/escaped-text'
 import { listByteTexts, parseHexBytes, parseIdBytes } from '#logic/records/hex-text'
-import type { Storage } from '../../decode/record-decoder.ts'
+import type { Storage } from '../../decode/index.ts'
 import { compileAsciiSearch, compileByteSearch } from './byte-search.ts'
 
 /** Returns false if the payload from `start` to `end` cannot match. It is fastest for the parts of a batch in their order. */

@@ -1,5 +1,5 @@
 /** Searches for a text in UTF-8 bytes. */
-import { BoundedCache } from '#broker/base/bounded-cache'
+import { BoundedCache } from '#broker/base'
 import { compileSpellingSearch, findSearchAnchor } from '#logic/filter/escaped-text'
 import { foldCase } from '#logic/filter/letter-case'
 

@@ -1,13 +1,14 @@
 /** Gives a condition the text of a key or value, with only the fields that it needs wherever the format allows that. */
-import type { RecordView } from '#broker'
-import type { PathOptions } from '#broker/data/paths/value-view'
-import { PayloadError } from '#broker/data/payload-error'
-import type { FieldSelection } from '#broker/data/serde/field-selection'
-import { JsonSelector } from '#broker/data/serde/json-text/select-json'
-import type { ConnectEnvelopeCodec } from '#broker/data/serde/model/connect-envelope'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import type { RecordDecoder } from '../../decode/record-decoder.ts'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+
+import { type PathOptions, PayloadError } from '#broker/data'
+import {
+  type ConnectEnvelopeCodec,
+  type FieldSelection,
+  JsonSelector,
+  type SchemaCodec,
+} from '#broker/data/serde'
+import type { RecordView } from '#broker/protocol'
+import type { PayloadPart, RecordDecoder } from '../../decode/index.ts'
 import { DecodedRecord } from '../decoded-record.ts'
 import { MaskedView } from './masked-view.ts'
 

@@ -2,8 +2,7 @@
  * Notices when a filter that ignores letter case selects what may be different values. A search only shows such records, but a
  * write would hand out the records of another customer. `status = failed` may select `FAILED`, if that is the only spelling.
  */
-import { type PathOptions, ValueView } from '#broker/data/paths/value-view'
-import { quoteValue } from '#broker/data/text/quoted-text'
+import { type PathOptions, quoteValue, ValueView } from '#broker/data'
 import { type Choice, refusal } from '#contract/errors'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { allowChoice } from '#contract/types/write-plan'

@@ -1,9 +1,9 @@
-import { LONG_BYTES } from '#broker/base/units'
-import type { MaskContext, Masker } from '#broker/data/masking/masker'
-import { MASK } from '#broker/data/text/mask'
-import { RecordView } from '#broker/protocol/record'
+import { LONG_BYTES } from '#broker/base'
+import { MASK } from '#broker/data'
+import type { MaskContext, Masker } from '#broker/data/masking'
+import { RecordView } from '#broker/protocol'
 import { readInteger } from '#logic/records/hex-text'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+import type { PayloadPart } from '../../decode/index.ts'
 import { DecodedRecord } from '../decoded-record.ts'
 
 /** True for a key that Automatic shows as a Long or an Integer, and that no pattern hides. It does not count as binary data. */

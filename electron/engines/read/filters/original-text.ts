@@ -1,10 +1,9 @@
 /** Searches the text that a producer has written, where a format shows it in another form. */
 
-import type { RecordView } from '#broker'
-import { PayloadError } from '#broker/data/payload-error'
-import { readXmlText, rewriteXml } from '#broker/data/serde/formats/xml'
-import { readText } from '#broker/data/serde/text-decoder'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+import { PayloadError } from '#broker/data'
+import { readText, readXmlText, rewriteXml } from '#broker/data/serde'
+import type { RecordView } from '#broker/protocol'
+import type { PayloadPart } from '../../decode/index.ts'
 import { DecodedRecord } from '../decoded-record.ts'
 import { MaskedView } from './masked-view.ts'
 

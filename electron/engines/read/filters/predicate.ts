@@ -1,10 +1,9 @@
 /** Runs record filter conditions that a user writes in JavaScript. */
 
-import type { RecordView } from '#broker'
-import { isStackOverflow } from '#broker/base/is-stack-overflow'
-import { removeByteMarks } from '#broker/data/paths/byte-marks'
-import { FieldSelection } from '#broker/data/serde/field-selection'
-import { quoteForeign } from '#broker/data/text/quoted-text'
+import { isStackOverflow } from '#broker/base'
+import { quoteForeign, removeByteMarks } from '#broker/data'
+import { FieldSelection } from '#broker/data/serde'
+import type { RecordView } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import { readHeaderNumber } from '#logic/records/header-number'
 import {
@@ -12,9 +11,9 @@ import {
   compileInSandbox,
   getErrorMessage,
   isValidScript,
+  type PayloadPart,
   toExpression,
-} from '../../decode/sandbox.ts'
-import type { PayloadPart } from '../../decode/schema-payload.ts'
+} from '../../decode/index.ts'
 import { DecodedRecord } from '../decoded-record.ts'
 import { checkCondition, mayKeepState } from './check-condition.ts'
 import { createExactNumbersCode } from './exact-numbers.ts'

@@ -2,11 +2,11 @@
  * Tests records against all conditions of a scan: first its filters, and then its JavaScript condition, which is the
  * slowest.
  */
-import type { RecordView } from '#broker'
-import { TimeLimitError, TimeLimiter } from '#broker/system/threads/time-limit'
+import type { RecordView } from '#broker/protocol'
+import { TimeLimitError, TimeLimiter } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { RecordPlace, ScanInput } from '#contract/kafka/messages'
-import type { RecordDecoder } from '../../decode/record-decoder.ts'
+import type { RecordDecoder } from '../../decode/index.ts'
 import { compilePredicate } from './predicate.ts'
 import { compileFilter, type RecordTest } from './record-filter.ts'
 

@@ -1,8 +1,7 @@
 /** Says which fields a decoder must keep, so that `ValueView.find` gives the same values as in the whole record. */
 
-import { ANY_CHILD, isIndex } from '#broker/data/paths/value-view'
-import { BRANCH_NAME, WRAPPER_NAMES } from '#broker/data/paths/wrappers'
-import { FieldSelection, type SelectedNames } from '#broker/data/serde/field-selection'
+import { ANY_CHILD, BRANCH_NAME, isIndex, WRAPPER_NAMES } from '#broker/data'
+import { FieldSelection, type SelectedNames } from '#broker/data/serde'
 
 /**
  * Returns the fields that these paths need, for filters and for SQL. Returns null if a path can lead to any field.

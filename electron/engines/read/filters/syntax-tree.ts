@@ -1,7 +1,7 @@
 /** Parses a user's JavaScript condition (ADR 36). */
 import { type AnyNode, parse } from 'acorn'
 import { AppError } from '#contract/errors'
-import { getErrorMessage } from '../../decode/sandbox.ts'
+import { getErrorMessage } from '../../decode/index.ts'
 
 /** @throws AppError with code `invalid-input`. */
 export function parseJavaScript(code: string): AnyNode {

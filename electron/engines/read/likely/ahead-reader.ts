@@ -3,8 +3,8 @@
  * passes over it. So each offset is searched once, by one of the two. It reports no failure: the cursor then
  * reads these offsets, and retries or reports.
  */
-import { type FetchedPartition, KafkaError, type OffsetRange } from '#broker'
-import { FetchedBatches } from '#broker/client/records/fetched-batches'
+import { FetchedBatches, type FetchedPartition, type OffsetRange } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import type { ScanInput } from '#contract/kafka/messages'
 import { type Span, spanAll } from '#logic/records/offset-set'
 import type { PartitionCursor } from '../scan/scan-cursor.ts'

@@ -2,11 +2,11 @@
  * Guesses the partitions of a key from samples of one partition. The samples show how an id is written in the bytes of a key, and
  * which partitioners and numbers of partitions have brought their keys there. A topic can have several of each.
  */
-import { PayloadError } from '#broker/data/payload-error'
-import { varintSize, writeVarint } from '#broker/protocol/record'
+import { PayloadError } from '#broker/data'
+import { varintSize, writeVarint } from '#broker/protocol'
 import { Partitioner } from '#contract/types/write-plan'
 import { parseHexBytes } from '#logic/records/hex-text'
-import { PARTITIONERS } from '../../cluster/view/key-partition.ts'
+import { PARTITIONERS } from '../../cluster/index.ts'
 import type { IdSample } from './id-samples.ts'
 import { fitToSamples, type SoughtId } from './id-text.ts'
 

@@ -3,12 +3,12 @@
  * of a hit. Only the order of reading changes, so a wrong guess costs no result. See `docs/internals/long-reads.md`.
  */
 import { setMaxListeners } from 'node:events'
-import { KafkaError, type OffsetRange } from '#broker'
-import { KIB, MIB } from '#broker/base/units'
+import { KIB, MIB } from '#broker/base'
+import type { OffsetRange } from '#broker/client'
+import { KafkaError } from '#broker/protocol'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { LikelyFirst } from '#contract/types/search-plan'
-import { SHARED_LINK_BYTES } from '../../cluster/fetching/link-share.ts'
-import type { AheadSource } from '../../cluster/fetching/long-read-source.ts'
+import { type AheadSource, SHARED_LINK_BYTES } from '../../cluster/index.ts'
 import { countOffsets } from '../scan-ranges.ts'
 import { type AheadOptions, AheadReader } from './ahead-reader.ts'
 import { findSoughtId, type SoughtId } from './id-text.ts'

@@ -6,12 +6,11 @@
  * where an answer is missing, the scan tests the records itself. So a thread that is slow, hangs or dies costs only time.
  */
 import { availableParallelism } from 'node:os'
-import type { BatchHeader } from '#broker'
-import type { CancelTimer, Clock } from '#broker/base/clock'
-import { KIB } from '#broker/base/units'
-import { type RunningWorker, startWorker } from '#broker/system/threads/start-worker'
+import { type CancelTimer, type Clock, KIB } from '#broker/base'
+import type { BatchHeader } from '#broker/protocol'
+import { type RunningWorker, startWorker } from '#broker/system'
 import { APP_WORKERS } from '../../../runtime/app-workers.ts'
-import type { RecordDecoder } from '../../decode/record-decoder.ts'
+import type { RecordDecoder } from '../../decode/index.ts'
 import type { PartitionCursor } from '../scan/scan-cursor.ts'
 import type { PrefilterAnswer, PrefilterJob, PrefilterRequest } from './prefilter.ts'
 

@@ -1,6 +1,6 @@
 /** The entry point of a thread that rules out records for one scan. See `prefilter-pool.ts`. */
 
-import { runWorker } from '#broker/system/threads/run-worker'
+import { runWorker } from '#broker/system'
 import { type PrefilterJob, servePrefilter } from './prefilter.ts'
 
 await runWorker(async (job: PrefilterJob, port) => {

@@ -6,15 +6,11 @@
  * schema that this thread lacks. So rows, counts, warnings and errors all come from the same code as without a prefilter.
  */
 import type { MessagePort } from 'node:worker_threads'
-import { LONG_BYTES } from '#broker/base/units'
-import type { SchemaText } from '#broker/data/serde/schema-codec'
-import type { RecordView } from '#broker/protocol/record'
-import { splitBatches } from '#broker/protocol/record-batch'
-import { BatchRecordReader } from '#broker/protocol/record-batch-records'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { LONG_BYTES } from '#broker/base'
+import type { SchemaText } from '#broker/data/serde'
+import { BatchRecordReader, type RecordView, type SchemaIdOrGuid, splitBatches } from '#broker/protocol'
 import type { ScanInput } from '#contract/kafka/messages'
-import type { TopicFormats } from '../../decode/record-decoder.ts'
-import type { SchemaDecoder } from '../../decode/schema-decoders.ts'
+import type { SchemaDecoder, TopicFormats } from '../../decode/index.ts'
 import { DecodedRecord } from '../decoded-record.ts'
 import { RecordMatcher } from '../filters/record-matcher.ts'
 

@@ -1,9 +1,7 @@
 /** Lists the fields of a schema with their types, for the columns of the records table. */
 
-import { followPointer } from '#broker/data/serde/json-text/exact-json'
-import type { SchemaCodec, SchemaText } from '#broker/data/serde/schema-codec'
-import type { TextSchema } from '#broker/data/serde/text-schema'
-import { TYPE_PHRASES } from '#broker/model/fixed-phrases'
+import { followPointer, type SchemaCodec, type SchemaText, type TextSchema } from '#broker/data/serde'
+import { TYPE_PHRASES } from '#broker/model'
 import { MAX_FIELD_COLUMNS } from '#contract/app/views'
 import type { DeclaredField } from '#contract/types/declared-field'
 

@@ -1,10 +1,11 @@
 /** A row of an export: a record with its complete payloads. */
-import type { BatchHeader, RecordView } from '#broker'
-import { isJson } from '#broker/data/serde/text-decoder'
+
+import { isJson } from '#broker/data/serde'
+import type { BatchHeader, RecordView } from '#broker/protocol'
 import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import type { PayloadFormat } from '#contract/types/payload-formats'
 import type { TextRecord } from '#logic/records/record-text'
-import type { DecodedPayload, PayloadPart } from '../../decode/schema-payload.ts'
+import type { DecodedPayload, PayloadPart } from '../../decode/index.ts'
 import { addDefaults, readPlainText } from './payload.ts'
 import { type RowSource, toRecordRow } from './record-rows.ts'
 

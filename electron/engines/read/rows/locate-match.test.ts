@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { RecordView } from '#broker'
+import type { RecordView } from '#broker/protocol'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { Condition } from '#contract/types/condition'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'

@@ -3,11 +3,9 @@
  * matches, so a place that is not found here only leaves the row without one.
  */
 
-import type { RecordView } from '#broker'
-import type { MaskContext, Masker } from '#broker/data/masking/masker'
-import { findJsonPathAtPosition, findJsonRoot, readJsonScalar } from '#broker/data/paths/json-outline'
-import { ValueView } from '#broker/data/paths/value-view'
-import { openEnvelope } from '#broker/data/paths/wrappers'
+import { findJsonPathAtPosition, findJsonRoot, openEnvelope, readJsonScalar, ValueView } from '#broker/data'
+import type { MaskContext, Masker } from '#broker/data/masking'
+import type { RecordView } from '#broker/protocol'
 import type { RecordMatch, RecordPreview } from '#contract/kafka/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/types/record-filter'
 import { pathText } from '#logic/filter/condition'

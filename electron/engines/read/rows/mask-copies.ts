@@ -1,9 +1,7 @@
 /** Masks the other places in which a record repeats a value that masking has hidden. A file of several topics needs that. */
 
-import { jsonStringsOr } from '#broker/data/paths/json-tokens'
-import { ValueView } from '#broker/data/paths/value-view'
-import { isJson } from '#broker/data/serde/text-decoder'
-import { MASK } from '#broker/data/text/mask'
+import { jsonStringsOr, MASK, ValueView } from '#broker/data'
+import { isJson } from '#broker/data/serde'
 import type { TextPayload } from '#logic/records/record-text'
 import { createWordFinder, isDistinctive, listRemoved, replaceWords } from '../filters/distinctive-text.ts'
 import type { ExportRow } from './export-row.ts'

@@ -3,9 +3,7 @@
  * what they hide, or a search could guess the hidden values.
  */
 
-import { ValueView } from '#broker/data/paths/value-view'
-import { WRAPPER_NAMES } from '#broker/data/paths/wrappers'
-import { MASK, showsMask } from '#broker/data/text/mask'
+import { MASK, showsMask, ValueView, WRAPPER_NAMES } from '#broker/data'
 import type { ScanInput } from '#contract/kafka/messages'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { listTypedTextFilters } from '#logic/filter/typed-text'

@@ -3,9 +3,9 @@
  * only to text.
  */
 
-import type { RecordView } from '#broker'
-import type { MaskContext, Masker } from '#broker/data/masking/masker'
-import { MASK } from '#broker/data/text/mask'
+import { MASK } from '#broker/data'
+import type { MaskContext, Masker } from '#broker/data/masking'
+import type { RecordView } from '#broker/protocol'
 import type { Payload, PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import { findDecoded, showsNumberKey } from '../filters/masked-view.ts'
 import { type ExportRow, isExportRow } from './export-row.ts'

@@ -1,6 +1,6 @@
 /** Converts record keys and values for display, and classifies each as null, empty, JSON, text or binary. */
 
-import { decodeTextPrefix, isJson, readText } from '#broker/data/serde/text-decoder'
+import { decodeTextPrefix, isJson, readText } from '#broker/data/serde'
 import {
   type Payload,
   type PayloadPreview,
@@ -10,8 +10,7 @@ import {
   WIDE_PREVIEW_CHARACTERS,
 } from '#contract/kafka/messages'
 import type { PayloadFormat } from '#contract/types/payload-formats'
-import { formatHex, isUtf8 } from '../../decode/payload-format.ts'
-import type { DecodedPayload } from '../../decode/schema-payload.ts'
+import { type DecodedPayload, formatHex, isUtf8 } from '../../decode/index.ts'
 
 /** Number of bytes that are decoded for a preview. A character has at most four bytes. */
 const PREVIEW_BYTES = PREVIEW_CHARACTERS * 4

@@ -1,9 +1,10 @@
 /** Creates the row that the message grid shows for a record. */
-import type { BatchHeader, RecordView } from '#broker'
-import { int64ToJson } from '#broker/base/int64'
+
+import { int64ToJson } from '#broker/base'
+import type { BatchHeader, RecordView } from '#broker/protocol'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
-import type { DecodedPayload, PayloadPart } from '../../decode/schema-payload.ts'
+import type { DecodedPayload, PayloadPart } from '../../decode/index.ts'
 import { addDefaults, toPayloadPreview, widenPreview } from './payload.ts'
 
 export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> {

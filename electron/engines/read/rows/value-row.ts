@@ -2,9 +2,9 @@
  * A row with only the whole value, for `toValueLines`. Printable ASCII stays bytes. The kind of a text does not tell JSON
  * from other text, which would need a parse.
  */
-import { int64ToJson } from '#broker/base/int64'
+import { int64ToJson } from '#broker/base'
 import type { PayloadPreview, ScanInput } from '#contract/kafka/messages'
-import { isUtf8 } from '../../decode/payload-format.ts'
+import { isUtf8 } from '../../decode/index.ts'
 import { compileTimeRange } from '../time-range.ts'
 import { toFullPayload } from './export-row.ts'
 import { readPlainText } from './payload.ts'

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import type { PartitionReader } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import type { PartitionReader } from '#broker/client'
 import type { OffsetSource } from '../../cluster/view/outage.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 

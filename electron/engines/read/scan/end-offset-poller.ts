@@ -3,12 +3,12 @@
  * end offset, but a tail that is behind does not fetch a partition until it has read the buffered records,
  * and the response of a busy broker can be late.
  */
-import { KafkaError, type PartitionReader } from '#broker'
-import type { Clock } from '#broker/base/clock'
-import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+
+import type { Clock } from '#broker/base'
+import type { PartitionReader } from '#broker/client'
+import { KafkaError, LATEST_TIMESTAMP } from '#broker/protocol'
 import type { ScanInput } from '#contract/kafka/messages'
-import { STATS_TIMEOUT_MS } from '../../cluster/offsets/read-offsets.ts'
-import type { OffsetSource } from '../../cluster/view/outage.ts'
+import { type OffsetSource, STATS_TIMEOUT_MS } from '../../cluster/index.ts'
 
 /** Minimum time between two ListOffsets requests. */
 const POLL_INTERVAL_MS = 1_000

@@ -1,6 +1,7 @@
 /** Finds out, while a scan reads, whether open transactions hold back some of its records. */
-import type { PartitionReader } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
+
+import { partitionKey } from '#broker/base'
+import type { PartitionReader } from '#broker/client'
 import type { Caveat } from '#contract/caveat'
 import { checkHeldRanges, describeHeldRanges, type HeldContext, type HeldRange } from '../held-records.ts'
 

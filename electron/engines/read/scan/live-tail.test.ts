@@ -1,9 +1,9 @@
 /** Tests live tails with simulated partitions and a manual clock. */
 import { setImmediate as nextEventLoopTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
+import { KafkaError } from '#broker/protocol'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import type { ScanInput } from '#contract/kafka/messages'
 import { createFakeClient, DEFAULT_SCAN_INPUT, type FakePartition } from '../../../testing/scan-fixture.ts'

@@ -3,12 +3,10 @@
  * megabyte, so a page that reads each of 200 partitions takes half a minute over a VPN. The highest timestamp of a partition
  * (KIP-734) is a bound for all its rows, also if timestamps are out of order, so the rows and their order do not change.
  */
-import { KafkaError } from '#broker'
-import { int64FromJson } from '#broker/base/int64'
-import { partitionKey } from '#broker/base/partition-key'
-import { MIB } from '#broker/base/units'
-import { MAX_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import type { OffsetSource } from '../../cluster/view/outage.ts'
+
+import { int64FromJson, MIB, partitionKey } from '#broker/base'
+import { KafkaError, MAX_TIMESTAMP } from '#broker/protocol'
+import type { OffsetSource } from '../../cluster/index.ts'
 import type { TopicPlan } from '../scan-ranges.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 

@@ -2,7 +2,9 @@
  * Sizes the fetches of one page of records, so that a remote cluster sends little more than the page. The sizes of
  * batches are unknown at first, so the first fetch asks for one byte: a broker then returns one whole batch.
  */
-import type { BatchHeader, PartitionReader } from '#broker'
+
+import type { PartitionReader } from '#broker/client'
+import type { BatchHeader } from '#broker/protocol'
 
 /** A smaller fetch saves little beside its headers, and needs more round trips. */
 const MIN_FETCH_BYTES = 4_096

@@ -1,9 +1,7 @@
 /** Runs the reads of many topics side by side. They start in one turn of the event loop, so they share their requests. */
 import { setMaxListeners } from 'node:events'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { ChangeNotifier } from '#broker/base/change-notifier'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
+import { ChangeNotifier, type Clock, describeError } from '#broker/base'
 import type { ReadEvent, ScanInput } from '#contract/kafka/messages'
 import type { TopicEvent } from '../topic-events.ts'
 

@@ -3,8 +3,7 @@
  * the open windows are read to their end. They are kept small, so that the scan passes its budget by little, and each
  * run makes progress also on a slow link.
  */
-import type { Clock } from '#broker/base/clock'
-import { MIB } from '#broker/base/units'
+import { type Clock, MIB } from '#broker/base'
 import { SEARCH_BUDGET, type SearchBudget } from '#contract/types/search-plan'
 import type { PartitionCursor } from './scan-cursor.ts'
 

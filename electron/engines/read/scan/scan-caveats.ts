@@ -1,8 +1,8 @@
 /** Decides what a scan must say about its result. */
 
-import { TopicReplacedError } from '#broker'
-import { countOf } from '#broker/base/count-of'
-import { formatNames } from '#broker/data/text/format-names'
+import { countOf } from '#broker/base'
+import { TopicReplacedError } from '#broker/client'
+import { formatNames } from '#broker/data'
 import { advice, approximate, type Caveat, incomplete } from '#contract/caveat'
 import type { ScanEvent, ScanInput } from '#contract/kafka/messages'
 import { describeUnreadableTime } from '#logic/filter/time-value'

@@ -5,9 +5,8 @@
  * window forward, and returns its rows in reverse. Both pass over the offsets that were read before their turn.
  */
 
-import type { PartitionReader, UnreadableBatch } from '#broker'
-import { assert } from '#broker/base/assert'
-import { type Int64, int64FromJson } from '#broker/base/int64'
+import { assert, type Int64, int64FromJson } from '#broker/base'
+import type { PartitionReader, UnreadableBatch } from '#broker/client'
 import type { PartitionProgress, RecordPreview, ScanRange, SkippedBatches } from '#contract/kafka/messages'
 import { OffsetSet } from '#logic/records/offset-set'
 import { ArrivalTimes } from '#logic/records/scan-order'

@@ -1,7 +1,6 @@
 /** Merges the rows of all partitions by timestamp. The rows of one partition keep their order. */
 
-import { type Int64, int64FromJson } from '#broker/base/int64'
-import { createMinHeap } from '#broker/base/min-heap'
+import { createMinHeap, type Int64, int64FromJson } from '#broker/base'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { Direction, PartitionCursor } from './scan-cursor.ts'
 

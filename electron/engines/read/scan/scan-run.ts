@@ -3,21 +3,22 @@
  * for a few milliseconds at a time, so that other work in the thread can run.
  */
 
-import { type BatchHeader, KafkaError, type RecordReader, type RecordView, type RecordVisitor } from '#broker'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
-import type { Int64 } from '#broker/base/int64'
-import type { FetchedBatches } from '#broker/client/records/fetched-batches'
-import { PartitionReader } from '#broker/client/records/partition-reader'
-import { type Masker } from '#broker/data/masking/masker'
-import { showsMask } from '#broker/data/text/mask'
-import type { SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { assert, type Clock, type Int64 } from '#broker/base'
+import { type FetchedBatches, PartitionReader, type RecordReader, type RecordVisitor } from '#broker/client'
+import { showsMask } from '#broker/data'
+import type { Masker } from '#broker/data/masking'
+import { type BatchHeader, KafkaError, type RecordView, type SchemaIdOrGuid } from '#broker/protocol'
 import type { RecordPreview, ScanRange } from '#contract/kafka/messages'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
-import { isDecoder } from '../../decode/decoder-plugin.ts'
-import { LatestSchemas, readsValueFields } from '../../decode/latest-schemas.ts'
-import { SchemaPreloader } from '../../decode/schema-preloader.ts'
-import { forOneRead, type SchemaLoader, waitForSchemas } from '../../decode/waiting-schemas.ts'
+import {
+  forOneRead,
+  isDecoder,
+  LatestSchemas,
+  readsValueFields,
+  type SchemaLoader,
+  SchemaPreloader,
+  waitForSchemas,
+} from '../../decode/index.ts'
 import { DecodedRecord } from '../decoded-record.ts'
 import { MaskedView } from '../filters/masked-view.ts'
 import { RecordMatcher } from '../filters/record-matcher.ts'

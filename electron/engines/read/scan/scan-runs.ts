@@ -1,6 +1,7 @@
 /** The runs of all topics of a scan. They have one reader, so a request to a broker carries the partitions of every topic. */
-import { RecordReader } from '#broker'
-import { MIB } from '#broker/base/units'
+
+import { MIB } from '#broker/base'
+import { RecordReader } from '#broker/client'
 import type { TopicsScan } from '#contract/kafka/messages'
 import type { ScanPlan, TopicPlan } from '../scan-ranges.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'

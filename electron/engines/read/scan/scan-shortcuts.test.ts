@@ -2,11 +2,12 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { KafkaError, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import type { Masker } from '#broker/data/masking/masker'
+import { KafkaError } from '#broker/protocol'
 import { splitBatches } from '#broker/protocol/record-batch'
 import { encodeBatch, forEachRecord } from '#broker/protocol/record-batch-records'
+import { systemRuntime } from '#broker/system'
 import { listSeeds } from '#broker/testing/case-counts'
 import { createSearchFilter } from '#contract/types/record-filter'
 import { toValueLines } from '#logic/records/value-lines'

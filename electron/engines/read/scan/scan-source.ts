@@ -1,13 +1,10 @@
 /** Chooses how a scan fetches. */
-import type { KafkaClient } from '#broker'
-import { assert } from '#broker/base/assert'
-import type { Clock } from '#broker/base/clock'
+
+import { assert, type Clock } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import type { ScanInput, TopicsScan } from '#contract/kafka/messages'
 import { toTopicsScan } from '#logic/records/scan-topics'
-import { GatheredLookups } from '../../cluster/fetching/gathered-lookups.ts'
-import { LongReadSource } from '../../cluster/fetching/long-read-source.ts'
-import { PageSource } from '../../cluster/fetching/page-source.ts'
-import type { ClusterAddress } from '../../cluster/view/cluster-access.ts'
+import { type ClusterAddress, GatheredLookups, LongReadSource, PageSource } from '../../cluster/index.ts'
 import type { ScanOptions } from './scan.ts'
 import { isLongScan, isNewestFirst, isPage } from './scan-shape.ts'
 

@@ -1,9 +1,9 @@
 /** Tests that scans and exports report the records that they could not decode. */
 import { expect, it } from 'vitest'
-import { systemRuntime } from '#broker'
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
+import { systemRuntime } from '#broker/system'
 import type { ScanEvent, ScanInput } from '#contract/kafka/messages'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { createFakeClient, DEFAULT_SCAN_INPUT } from '../../../testing/scan-fixture.ts'

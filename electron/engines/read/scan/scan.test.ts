@@ -4,9 +4,9 @@
 
 import { setImmediate as nextEventLoopTurn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
+import { KafkaError } from '#broker/protocol'
 import { writeCrc } from '#broker/protocol/record-batch'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import { listSeeds } from '#broker/testing/case-counts'

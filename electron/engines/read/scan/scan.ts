@@ -6,7 +6,7 @@
  */
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { ChangeNotifier } from '#broker/base/change-notifier'
+import { ChangeNotifier } from '#broker/base'
 import type { Caveat } from '#contract/caveat'
 import type { ScanEvent, ScanInput, TopicsScan } from '#contract/kafka/messages'
 import { toTopicsScan } from '#logic/records/scan-topics'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { systemRuntime } from '#broker/system'
 import { listSeeds } from '#broker/testing/case-counts'
 import type { ScanEvent } from '#contract/kafka/messages'
 import { createSearchFilter } from '#contract/types/record-filter'

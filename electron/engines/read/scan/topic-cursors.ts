@@ -5,21 +5,21 @@
  * A page gives a partition up after some seconds. A long scan of a remote cluster waits for its broker while it reads the other
  * partitions, and a live tail waits without a limit.
  */
+
+import { delay } from '#broker/base'
 import {
-  KafkaError,
+  type Divergence,
+  isKafkaError,
+  MISSING_TOPIC_ERRORS,
   type PartitionReader,
   type ReadFailure,
   type RecordReader,
   type TopicMetadata,
   TopicReplacedError,
-} from '#broker'
-import { delay } from '#broker/base/clock'
-import { isKafkaError, MISSING_TOPIC_ERRORS } from '#broker/client/failures'
-import type { Divergence } from '#broker/client/records/log-marks'
-import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+} from '#broker/client'
+import { KafkaError, LATEST_TIMESTAMP } from '#broker/protocol'
 import { AppError } from '#contract/errors'
-import { isRefusal } from '../../cluster/rights/refusals.ts'
-import { shouldWaitFor } from '../../cluster/view/outage.ts'
+import { isRefusal, shouldWaitFor } from '../../cluster/index.ts'
 import { type PlannedRange, planRecoveredPartition, type ScanPlan } from '../scan-ranges.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
 import type { ScanRunOptions } from './scan-run-options.ts'

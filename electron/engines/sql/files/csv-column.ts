@@ -2,7 +2,7 @@
  * Chooses the type of a CSV column from all its values. A column gets a type only if that type keeps every value, and
  * only if the values can be read in one way. Otherwise it stays text.
  */
-import { TYPED_NUMBERS } from '#broker/data/text/typed-number'
+import { TYPED_NUMBERS } from '#broker/data'
 
 /** One way to read the values of a column. */
 interface Reading {

@@ -1,4 +1,4 @@
-import { FORMULA_PATTERN } from '#broker/data/text/csv-text'
+import { FORMULA_PATTERN } from '#broker/data'
 import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 
 /**

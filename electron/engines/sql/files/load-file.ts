@@ -1,9 +1,8 @@
 /** Turns a CSV or JSON file of the user into a table. */
 
 import fs from 'node:fs/promises'
-import type { Encoding } from '#broker/data/text/text-encoding'
-import { decompress } from '#broker/protocol/compression/codec'
-import { OutputTooLargeError } from '#broker/protocol/compression/malformed'
+import type { Encoding } from '#broker/data'
+import { decompress, OutputTooLargeError } from '#broker/protocol'
 import { withSubject } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { decodeTextFile, lineNumberAt, parseJsonFile } from '#logic/files/text-file'

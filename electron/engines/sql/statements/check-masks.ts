@@ -3,9 +3,8 @@
  * so the statement runs once more with a guard around each value that it needs. The guard sees only where the masks are.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { describeError } from '#broker/base/logger'
-import { formatNames } from '#broker/data/text/format-names'
-import { MASK, PLACEHOLDER_TAG_LENGTH } from '#broker/data/text/mask'
+import { describeError } from '#broker/base'
+import { formatNames, MASK, PLACEHOLDER_TAG_LENGTH } from '#broker/data'
 import { approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#logic/sql/sql-text'

@@ -2,7 +2,7 @@
  * A field that is one value in some records and a list in others is a list, as is an XML element that can repeat. A later record can
  * be the first with a list, so the lines keep such a field as it is, and the query that converts them makes the lists.
  */
-import { Kind, type Shape } from '#broker/data/serde/json-text/shape'
+import { Kind, type Shape } from '#broker/data/serde'
 import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { findOrAddField, MAX_TYPED_DEPTH, sqlTypeOf } from '../topics/shape.ts'
 

@@ -1,8 +1,7 @@
 /** Says which masked fields a statement has read, so that only a result that masking can have changed gets a caveat. */
 
-import { ValueView } from '#broker/data/paths/value-view'
-import type { Shape } from '#broker/data/serde/json-text/shape'
-import { MASK, PLACEHOLDER_TAG_LENGTH, showsMask } from '#broker/data/text/mask'
+import { MASK, PLACEHOLDER_TAG_LENGTH, showsMask, ValueView } from '#broker/data'
+import type { Shape } from '#broker/data/serde'
 import type { ReadPaths } from '../topics/topic-content.ts'
 
 /** A deeper field counts as its parent. */

@@ -2,7 +2,7 @@
  * Finds what a statement does with masked fields. It can show, count, group and join placeholders. Anything else, such as a
  * comparison with a text, needs the real value.
  */
-import { showsMask } from '#broker/data/text/mask'
+import { showsMask } from '#broker/data'
 import { foldName } from './masked-paths.ts'
 import { allNodes, argumentsOf, childrenOf, listOperands, type SyntaxNode } from './syntax-tree.ts'
 

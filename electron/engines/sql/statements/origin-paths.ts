@@ -1,5 +1,5 @@
 /** Follows a path into the values of a field, through its structs, lists and maps. */
-import { Kind, type Shape } from '#broker/data/serde/json-text/shape'
+import { Kind, type Shape } from '#broker/data/serde'
 import { isTextShape, sqlTypeOf } from '../topics/shape.ts'
 import { argumentsOf, optionNameOf, type SyntaxNode } from './syntax-tree.ts'
 import { findSourceIn, listShapeOf, TEXT_SHAPE } from './wrapped-columns.ts'

@@ -1,6 +1,6 @@
 /** Parses a statement with DuckDB, and finds the tables and files that it reads. */
 
-import { ENCODINGS, type Encoding } from '#broker/data/text/text-encoding'
+import { ENCODINGS, type Encoding } from '#broker/data'
 import { AppError } from '#contract/errors'
 import type { SqlStatement } from '#contract/kafka/sql'
 import {

@@ -3,7 +3,7 @@
  * list. A JSON path, a cast or `contains` does not fail, but misses the single values, so it is resolved or refused here.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import type { Shape } from '#broker/data/serde/json-text/shape'
+import type { Shape } from '#broker/data/serde'
 import { describeSometimesList, errorAt } from '../sql-errors.ts'
 import { type EditedText, editText } from './edited-text.ts'
 import { isValid } from './is-valid.ts'

@@ -1,6 +1,6 @@
 /** Changes expressions in the syntax tree of a statement, and prints the statement again. The columns keep their names. */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { parseQuery, printQuery } from './query-tree.ts'
 import { allNodes, type SerializedSql, type SyntaxNode } from './syntax-tree.ts'
 

@@ -3,7 +3,7 @@
  * is converted, so `SELECT *` still has the stored values, and a result can be produced again. A column without one meaning is refused.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { Kind, NUMBER_KINDS, type Shape } from '#broker/data/serde/json-text/shape'
+import { Kind, NUMBER_KINDS, type Shape } from '#broker/data/serde'
 import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { errorAt } from '../sql-errors.ts'
 import type { LoadedTable } from '../topics/load-topic.ts'

@@ -1,6 +1,6 @@
 /** Numbers, times and durations compare, order and add as what they are, in every encoding. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker'
+import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { openSqlFixture, type SqlFixture } from '../../../testing/sql-fixture.ts'
 

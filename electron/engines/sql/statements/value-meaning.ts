@@ -3,7 +3,7 @@
  * string, if JSON has no type for them, or if their encoding differs between records. The forms are those that a filter reads.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { NUMBER_KINDS } from '#broker/data/serde/json-text/shape'
+import { NUMBER_KINDS } from '#broker/data/serde'
 import { DOUBLE_DIGITS, MAX_DECIMAL_DIGITS } from '../topics/shape.ts'
 import type { Origin } from './origin-paths.ts'
 

@@ -2,7 +2,7 @@
  * Finds the field of a topic that an expression passes on, through aliases, subqueries, `unnest`, lambdas and JSON operators. The
  * statement has its short names declared, so the rules of scope are those of flat tables.
  */
-import { emptyShape, Kind, type Shape } from '#broker/data/serde/json-text/shape'
+import { emptyShape, Kind, type Shape } from '#broker/data/serde'
 import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import type { LoadedTable } from '../topics/load-topic.ts'
 import { isTextShape } from '../topics/shape.ts'

@@ -4,15 +4,16 @@
  * its names mean, as for a filter. A path through a list gives a list. `declare-names.ts` decides where a statement means a short name.
  */
 
-import { type NameOptions, selectNamed } from '#broker/data/paths/select-named'
 import {
   findPayload,
   listBranches,
   listRows,
+  type NameOptions,
+  selectNamed,
   TELEMETRY_LISTS,
   type TypedField,
-} from '#broker/data/paths/wrappers'
-import { emptyShape, Kind, type Shape } from '#broker/data/serde/json-text/shape'
+} from '#broker/data'
+import { emptyShape, Kind, type Shape } from '#broker/data/serde'
 import { quoteIdentifier, quoteStringLiteral } from '#logic/sql/sql-text'
 import { commonTypeOf, sqlTypeOf } from '../topics/shape.ts'
 import { readJsonListSql, readJsonPathSql } from './json-path-sql.ts'

@@ -2,8 +2,8 @@
  * Checks a snapshot against the log. A restore or an unclean election gives its offsets to other records under the same topic id,
  * so the newest batch of each partition must still be there. `kept-partition.ts` makes the same check for kept batches.
  */
-import type { OffsetRange } from '#broker'
-import { isBatchAt, isLookedUpByTime, MAX_COMPARED_BYTES } from '../../cluster/fetching/kept-partition.ts'
+import type { OffsetRange } from '#broker/client'
+import { isBatchAt, isLookedUpByTime, MAX_COMPARED_BYTES } from '../../cluster/index.ts'
 import type { TopicReadContext } from './plan-scan.ts'
 import { MAX_FAILURE_MS, readRanges } from './read-ranges.ts'
 import type { Snapshot } from './snapshot-store.ts'

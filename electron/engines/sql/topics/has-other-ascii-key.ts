@@ -1,5 +1,5 @@
 /** Rules out a record by the bytes of its key. It runs for every record of a query for a key, so it creates no buffer and no string. */
-import type { RecordView } from '#broker'
+import type { RecordView } from '#broker/protocol'
 
 const SPACE = 0x20
 const OPENING_BRACE = 0x7b

@@ -3,7 +3,7 @@
  * to infer column types from all records instead of a sample. Unlike `JSON.parse`, it does not round numbers.
  */
 
-import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
+import { type JsonNode, parseJsonNode } from '#broker/data'
 import {
   CODES,
   findDigitsEnd,
@@ -11,10 +11,13 @@ import {
   findStringEnd,
   hasTextAt,
   INVALID,
+  Kind,
+  measureNumber,
   openJsonBytes,
+  type Shape,
   skipWhitespace,
-} from '#broker/data/serde/json-text/json-bytes'
-import { Kind, measureNumber, type Shape, widenPrecision } from '#broker/data/serde/json-text/shape'
+  widenPrecision,
+} from '#broker/data/serde'
 import {
   DOUBLE_DIGITS,
   findField,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker/client'
 import { SilentBrokerError } from '#broker/client/failures'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { createSimulatedClient } from '../../../testing/simulated-log.ts'

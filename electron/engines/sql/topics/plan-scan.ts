@@ -3,16 +3,19 @@
  * extra records. It leaves out only what cannot match: a key can be in any partition, and a late record anywhere after its time.
  */
 
-import { type KafkaClient, type OffsetRange, planRanges, type RangeStart, systemRuntime } from '#broker'
+import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/types/payload-formats'
-import type { StoreAddress } from '../../cluster/fetching/store-channel.ts'
-import type { OffsetSource } from '../../cluster/view/outage.ts'
-import { withoutPartitionWait, withPartitionWait } from '../../read/await-partitions.ts'
-import type { HeldRange } from '../../read/held-records.ts'
-import { describeAwaited } from '../../read/omissions.ts'
-import { countOffsets } from '../../read/scan-ranges.ts'
-import { inspectTails } from '../../read/time-range.ts'
+import type { OffsetSource, StoreAddress } from '../../cluster/index.ts'
+import {
+  countOffsets,
+  describeAwaited,
+  type HeldRange,
+  inspectTails,
+  withoutPartitionWait,
+  withPartitionWait,
+} from '../../read/index.ts'
 import type { ScanRequirements } from '../statements/parse-statement.ts'
 import type { Condition } from '../statements/syntax-tree.ts'
 import { MAX_FAILURE_MS } from './read-ranges.ts'

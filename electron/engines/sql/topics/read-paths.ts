@@ -5,9 +5,8 @@
  * The columns and their types come from a sample of whole records, and the records that are read can still widen them. A field
  * that the statement does not name is NULL in the files, but nothing reads it.
  */
-import type { FieldSelection } from '#broker/data/serde/field-selection'
-import type { Shape } from '#broker/data/serde/json-text/shape'
-import { selectPaths } from '../../read/filters/select-path.ts'
+import type { FieldSelection, Shape } from '#broker/data/serde'
+import { selectPaths } from '../../read/index.ts'
 import type { TopicSource } from '../engine-contract.ts'
 import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
 import type { ReadPaths } from './topic-content.ts'

@@ -1,10 +1,13 @@
 /** Follows the read of a topic for a statement. It reports the progress, and ends a read that would take too long. */
-import { type BatchHeader, type OffsetRange, systemRuntime } from '#broker'
-import { countOf } from '#broker/base/count-of'
-import { formatDuration } from '#broker/data/text/format-duration'
+
+import { countOf } from '#broker/base'
+import type { OffsetRange } from '#broker/client'
+import { formatDuration } from '#broker/data'
+import type { BatchHeader } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { refusal } from '#contract/errors'
 import { NEWEST_RECORD_COUNT, type SqlProgress } from '#contract/kafka/sql'
-import { countOffsets } from '../../read/scan-ranges.ts'
+import { countOffsets } from '../../read/index.ts'
 import type { SnapshotMark } from './snapshot-store.ts'
 
 const PROGRESS_INTERVAL_RECORDS = 1_000

@@ -4,25 +4,14 @@
  */
 
 import { setImmediate } from 'node:timers/promises'
-import {
-  type BatchHeader,
-  type KafkaClient,
-  type OffsetRange,
-  pollRanges,
-  type RecordView,
-  systemRuntime,
-  TopicReplacedError,
-} from '#broker'
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
+import { type KafkaClient, type OffsetRange, pollRanges, TopicReplacedError } from '#broker/client'
+import type { BatchHeader, RecordView } from '#broker/protocol'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
-import { openLongRead } from '../../cluster/fetching/long-read-source.ts'
-import type { StoreAddress } from '../../cluster/fetching/store-channel.ts'
-import { toAppError } from '../../cluster/view/cluster-access.ts'
-import { shouldWaitFor } from '../../cluster/view/outage.ts'
-import type { SchemaPreloader } from '../../decode/schema-preloader.ts'
-import { narrowSample } from '../../read/narrow-sample.ts'
-import { describeReplaced } from '../../read/omissions.ts'
-import { countOffsets } from '../../read/scan-ranges.ts'
+import { openLongRead, type StoreAddress, shouldWaitFor, toAppError } from '../../cluster/index.ts'
+import type { SchemaPreloader } from '../../decode/index.ts'
+import { countOffsets, describeReplaced, narrowSample } from '../../read/index.ts'
 
 const FETCH_WAIT_MS = 100
 export const MAX_FAILURE_MS = 10_000

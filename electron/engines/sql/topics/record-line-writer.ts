@@ -2,26 +2,27 @@
 
 import { isUtf8 } from 'node:buffer'
 import { isDeepStrictEqual } from 'node:util'
-import type { RecordView } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Masker } from '#broker/data/masking/masker'
-import { removeByteMarks } from '#broker/data/paths/byte-marks'
-import { ValueView } from '#broker/data/paths/value-view'
-import { findEnvelope, openEnvelope } from '#broker/data/paths/wrappers'
-import type { ByteForm } from '#broker/data/serde/inner-bytes'
-import { type InnerParts, observeParts } from '#broker/data/serde/inner-bytes'
-import type { ConnectType } from '#broker/data/serde/model/connect-envelope'
-import type { SchemaText } from '#broker/data/serde/schema-codec'
-import { showsMask } from '#broker/data/text/mask'
-import { readSchemaFrame } from '#broker/protocol/schema-frame'
+import { BoundedCache } from '#broker/base'
+import { findEnvelope, openEnvelope, removeByteMarks, showsMask, ValueView } from '#broker/data'
+import type { Masker } from '#broker/data/masking'
+import {
+  type ByteForm,
+  type ConnectType,
+  type InnerParts,
+  observeParts,
+  type SchemaText,
+} from '#broker/data/serde'
+import { type RecordView, readSchemaFrame } from '#broker/protocol'
 import type { AvroSchema } from '#contract/types/avro-schema'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { readInteger } from '#logic/records/hex-text'
-import { RecordDecoder } from '../../decode/record-decoder.ts'
-import type { DecodedPayload, PayloadPart } from '../../decode/schema-payload.ts'
-import type { SchemaLoader } from '../../decode/waiting-schemas.ts'
-import { FieldReader } from '../../read/filters/field-reader.ts'
-import { showsNumberKey } from '../../read/filters/masked-view.ts'
+import {
+  type DecodedPayload,
+  type PayloadPart,
+  RecordDecoder,
+  type SchemaLoader,
+} from '../../decode/index.ts'
+import { FieldReader, showsNumberKey } from '../../read/index.ts'
 import { listHiddenNames, listMaskedPaths } from '../statements/masked-paths.ts'
 import { hasOtherAsciiKey } from './has-other-ascii-key.ts'
 import { JsonScanner } from './json-scanner.ts'

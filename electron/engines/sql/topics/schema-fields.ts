@@ -5,22 +5,27 @@
 
 import protobuf from 'protobufjs'
 import { z } from 'zod'
-import type { ValueView } from '#broker/data/paths/value-view'
-import { parseAvroSchema } from '#broker/data/serde/avro/avro-codec'
-import { type AvroType, nameOfType } from '#broker/data/serde/avro/avro-type'
-import { chooseAvroType } from '#broker/data/serde/avro/plain-avro'
-import { hasWrappers } from '#broker/data/serde/avro/union-text'
-import { parseExactJson } from '#broker/data/serde/json-text/exact-json'
-import { Kind, type Shape } from '#broker/data/serde/json-text/shape'
-import type { ConnectType } from '#broker/data/serde/model/connect-envelope'
-import type { AnyType } from '#broker/data/serde/protobuf/any-types'
-import { isWellKnown } from '#broker/data/serde/protobuf/fill-message-defaults'
-import { parseProtoFile, parseProtoFiles } from '#broker/data/serde/protobuf/parse-protobuf'
-import { protobufFieldNames } from '#broker/data/serde/protobuf/protobuf-names'
-import type { SchemaText } from '#broker/data/serde/schema-codec'
+import type { ValueView } from '#broker/data'
+import {
+  type AnyType,
+  type AvroType,
+  type ConnectType,
+  chooseAvroType,
+  hasWrappers,
+  isWellKnown,
+  Kind,
+  nameOfType,
+  parseAvroSchema,
+  parseExactJson,
+  parseProtoFile,
+  parseProtoFiles,
+  protobufFieldNames,
+  type SchemaText,
+  type Shape,
+} from '#broker/data/serde'
 import type { AvroSchema } from '#contract/types/avro-schema'
 import type { ProtoSchema } from '#contract/types/proto-schema'
-import type { SchemaLoader } from '../../decode/waiting-schemas.ts'
+import type { SchemaLoader } from '../../decode/index.ts'
 import { findOrAddField, getOrCreateItemShape, MAX_TYPED_DEPTH } from './shape.ts'
 
 /** Maximum number of fields of a record in a schema. A table in PostgreSQL can have 1,600 columns. */

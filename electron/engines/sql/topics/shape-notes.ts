@@ -1,6 +1,6 @@
 /** Says where the shape of some records changes what a path gives, and counts these records. */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { advice, type Caveat } from '#contract/caveat'
 import { readJsonListSql, readJsonPathSql } from '../statements/json-path-sql.ts'
 import type { NameUse } from '../statements/name-scopes.ts'

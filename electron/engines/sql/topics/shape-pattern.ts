@@ -4,7 +4,7 @@
  * can match in only one way, which limits backtracking.
  */
 
-import { Kind, type Shape } from '#broker/data/serde/json-text/shape'
+import { Kind, type Shape } from '#broker/data/serde'
 import { DOUBLE_DIGITS } from './shape.ts'
 
 /** V8 does not optimize patterns that are much longer than this. */

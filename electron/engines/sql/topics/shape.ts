@@ -1,13 +1,6 @@
 /** The column types of inferred shapes. */
 
-import {
-  emptyShape,
-  Kind,
-  NUMBER_KINDS,
-  numberTypeOf,
-  type Shape,
-  widenPrecision,
-} from '#broker/data/serde/json-text/shape'
+import { emptyShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape, widenPrecision } from '#broker/data/serde'
 import { advice, type Caveat } from '#contract/caveat'
 import { quoteIdentifier } from '#logic/sql/sql-text'
 

@@ -5,8 +5,9 @@
 import { createHash, randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import type { BatchHeader, OffsetRange } from '#broker'
-import { renameSync } from '#broker/system/files/held-files'
+import type { OffsetRange } from '#broker/client'
+import type { BatchHeader } from '#broker/protocol'
+import { renameSync } from '#broker/system'
 import type { TopicContent } from './topic-content.ts'
 
 /** The number is the format. Raise it if the same records would give other files or content: older snapshots are then read again. */

@@ -3,10 +3,8 @@
  * writes.
  */
 
-import { countOf } from '#broker/base/count-of'
-import type { FieldSelection } from '#broker/data/serde/field-selection'
-import type { ByteForm } from '#broker/data/serde/inner-bytes'
-import { emptyShape, type Shape } from '#broker/data/serde/json-text/shape'
+import { countOf } from '#broker/base'
+import { type ByteForm, emptyShape, type FieldSelection, type Shape } from '#broker/data/serde'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import type { SqlColumn } from '#contract/kafka/sql'
 import { MAX_DATE_MS } from '#contract/values'

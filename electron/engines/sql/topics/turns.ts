@@ -1,4 +1,4 @@
-import { raceAbort } from '#broker/base/race-abort'
+import { raceAbort } from '#broker/base'
 
 /**
  * Lets tasks that need the same thing run one after another, in the order of their arrival. Other tasks do not wait for them.

@@ -1,8 +1,9 @@
 /** Finds where a key can be in the part of a topic that a search has not read. Adding partitions moves no record. */
-import type { KafkaClient } from '#broker'
-import { KIB } from '#broker/base/units'
+
+import { KIB } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
 import type { Placement } from '#contract/types/write-plan'
-import { type KeySample, PARTITIONERS } from '../../cluster/view/key-partition.ts'
+import { type KeySample, PARTITIONERS } from '../../cluster/index.ts'
 import { readNewest } from '../topic-sample.ts'
 
 const MAX_SAMPLED_PARTITIONS = 16

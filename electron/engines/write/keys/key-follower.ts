@@ -3,12 +3,11 @@
  * written once for each form and partition in which its key has a value. A value gets the stored bytes of its key if only the version
  * of the key's schema would make them differ.
  */
-import type { KafkaClient } from '#broker'
-import { findEnvelope } from '#broker/data/paths/wrappers'
-import { formatNames } from '#broker/data/text/format-names'
-import { readSchemaFrame } from '#broker/protocol/schema-frame'
+import type { KafkaClient } from '#broker/client'
+import { findEnvelope, formatNames } from '#broker/data'
+import { readSchemaFrame } from '#broker/protocol'
 import { advice } from '#contract/caveat'
-import type { SchemaDecoders } from '../../decode/schema-decoders.ts'
+import type { SchemaDecoders } from '../../decode/index.ts'
 import type { TopicFitter } from '../topic-fitter.ts'
 import { planFormerPartitions, readOldestKeys } from './former-partitions.ts'
 import type { StoredKey } from './key-index.ts'

@@ -3,14 +3,12 @@
  * with the schema in Connect's envelope, and with the white space and the order of fields in JSON.
  */
 
-import { fieldsOf } from '#broker/base/objects'
-import { type JsonNode, parseJsonNode } from '#broker/data/json/json-node'
-import { openEnvelope } from '#broker/data/paths/wrappers'
-import { PayloadError } from '#broker/data/payload-error'
-import type { SchemaCodec } from '#broker/data/serde/schema-codec'
-import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { fieldsOf } from '#broker/base'
+import { type JsonNode, openEnvelope, PayloadError, parseJsonNode } from '#broker/data'
+import type { SchemaCodec } from '#broker/data/serde'
+import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol'
 import { incomplete, type WithCaveats } from '#contract/caveat'
-import type { SchemaDecoders } from '../../decode/schema-decoders.ts'
+import type { SchemaDecoders } from '../../decode/index.ts'
 
 /** Binary keys can start like any number of ids, which the registry does not know. */
 const MAX_UNKNOWN_IDS = 32

@@ -1,6 +1,6 @@
 /** Remembers the last record of each key in each partition, and finds the keys that mean the same. It reads nothing itself. */
 
-import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol/schema-frame'
+import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/protocol'
 import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { KeyIdentities } from './key-identity.ts'
 

@@ -3,12 +3,12 @@
  * tombstone deletes its key, only within one partition.
  */
 import { crc32 } from 'node:zlib'
-import { murmur2 } from '#broker'
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
+import { murmur2 } from '#broker/client'
 import { advice, type Caveat } from '#contract/caveat'
 import { refusal } from '#contract/errors'
 import { Partitioner, type Placement, type WritePlan } from '#contract/types/write-plan'
-import { detectPartitioner, MIN_KEYS, PARTITIONERS } from '../../cluster/view/key-partition.ts'
+import { detectPartitioner, MIN_KEYS, PARTITIONERS } from '../../cluster/index.ts'
 import type { TopicSample } from '../topic-sample.ts'
 
 /**

@@ -1,8 +1,8 @@
 /** The search for keys and the placing of tombstones, on a topic in memory. The truth is a full read of that topic. */
 
 import { expect, it, vi } from 'vitest'
-import { partitionForKey } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { partitionForKey } from '#broker/client'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { listSeeds } from '#broker/testing/case-counts'
 import { planWrite } from '../plan-write.ts'

@@ -4,9 +4,9 @@
  */
 
 import { hash } from 'node:crypto'
-import { type KafkaClient, systemRuntime } from '#broker'
-import { countOf } from '#broker/base/count-of'
-import { KIB, MIB } from '#broker/base/units'
+import { countOf, KIB, MIB } from '#broker/base'
+import type { KafkaClient } from '#broker/client'
+import { systemRuntime } from '#broker/system'
 import { incomplete, type WithCaveats } from '#contract/caveat'
 import { readNewest } from '../topic-sample.ts'
 import { KeyIdentities } from './key-identity.ts'

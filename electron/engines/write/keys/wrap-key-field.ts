@@ -1,5 +1,5 @@
-import { fieldsOf } from '#broker/base/objects'
-import { isJson } from '#broker/data/serde/text-decoder'
+import { fieldsOf } from '#broker/base'
+import { isJson } from '#broker/data/serde'
 
 /** The key of a table's row is a struct of its primary key. If that has one column, its value alone stands for the key. */
 export function wrapKeyField(text: string, envelopeModel: string): string {

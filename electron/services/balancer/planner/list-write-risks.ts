@@ -1,5 +1,5 @@
 /** Warns about the topics that a plan leaves with no more replicas than their `min.insync.replicas`. */
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import type { Move } from '#contract/kafka/balancer'
 
 const MAX_TOPIC_NOTES = 10

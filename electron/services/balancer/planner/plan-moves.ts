@@ -4,9 +4,8 @@
  * one gets a problem instead of moves. Only the task `balance` copies replicas for the other goals.
  */
 
-import { countOf } from '#broker/base/count-of'
-import { formatNames } from '#broker/data/text/format-names'
-import { findNearestName } from '#broker/data/text/nearest-name'
+import { countOf } from '#broker/base'
+import { findNearestName, formatNames } from '#broker/data'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import {
   type BalancePlan,

@@ -2,7 +2,7 @@
  * Evens out replica counts, bytes and leaders, in this order. No step breaks an earlier goal. Each step brings two
  * brokers closer together, so the search ends, and it stops as soon as all brokers are within the tolerance.
  */
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import { type Broker, findBySize, type Partition, type Placement } from './placement.ts'
 
 /** A difference in bytes below this is not worth a move. */

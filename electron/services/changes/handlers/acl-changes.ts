@@ -11,15 +11,15 @@ import {
 import type { ClusterChange } from '#contract/kafka/changes'
 import { type AclChanges, createLockoutCheck } from '#logic/access/acl-lockout'
 import { listAclMistakes } from '#logic/access/acl-mistakes'
-import { compareValue, sentOnce } from '../../../engines/change/carry-out.ts'
-import type {
-  ChangeContext,
-  ChangeDescription,
-  ChangeHandler,
-} from '../../../engines/change/change-handler.ts'
-import { toOutcome } from '../../../engines/change/outcome.ts'
-import { fromKafkaAcl, toKafkaAcl } from '../../../engines/cluster/rights/acl-values.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
+import {
+  type ChangeContext,
+  type ChangeDescription,
+  type ChangeHandler,
+  compareValue,
+  sentOnce,
+  toOutcome,
+} from '../../../engines/change/index.ts'
+import { formatKafkaCommand, fromKafkaAcl, toKafkaAcl } from '../../../engines/cluster/index.ts'
 import { listEarlierChanges } from '../earlier-changes.ts'
 import { readDefaultAccess } from '../read-default-access.ts'
 import { resultOrErrorMessage } from '../result-or-error-message.ts'

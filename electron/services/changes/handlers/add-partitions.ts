@@ -1,13 +1,16 @@
 /** Adds partitions to a topic. */
 
-import type { KafkaError } from '#broker'
+import type { KafkaError } from '#broker/protocol'
 import type { ClusterChange } from '#contract/kafka/changes'
-import { compareValue, sentOnce } from '../../../engines/change/carry-out.ts'
-import { type ChangeHandler, toPropertyState } from '../../../engines/change/change-handler.ts'
-import { readSameTopic } from '../../../engines/change/identity.ts'
-import { APPLIED } from '../../../engines/change/outcome.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
-import { waitForLeaders } from '../../../engines/cluster/view/wait-for-leaders.ts'
+import {
+  APPLIED,
+  type ChangeHandler,
+  compareValue,
+  readSameTopic,
+  sentOnce,
+  toPropertyState,
+} from '../../../engines/change/index.ts'
+import { formatKafkaCommand, waitForLeaders } from '../../../engines/cluster/index.ts'
 
 const INTERNAL_CONSEQUENCE =
   'Kafka uses the partition count to locate groups and transactions, so they may lose their offsets and state.'

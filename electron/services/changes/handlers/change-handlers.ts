@@ -1,7 +1,7 @@
 /** The handler of each type of change. */
 
 import type { ClusterChange } from '#contract/kafka/changes'
-import type { ChangeHandler } from '../../../engines/change/change-handler.ts'
+import type { ChangeHandler } from '../../../engines/change/index.ts'
 import { createAcl, deleteAcl } from './acl-changes.ts'
 import { addPartitions } from './add-partitions.ts'
 import { configChanges } from './config-changes.ts'

@@ -1,19 +1,19 @@
 /** Sets and removes configs of topics and brokers. Those of one resource are checked and sent together. */
 
-import { assert } from '#broker/base/assert'
-import { START_ONLY_CONFIG, START_ONLY_NOTE } from '#broker/server/config/without-effect'
+import { assert } from '#broker/base'
+import { START_ONLY_CONFIG, START_ONLY_NOTE } from '#broker/server'
 import { type ClusterChange, getChangedObjectName } from '#contract/kafka/changes'
-import { compareValue, sentOnce } from '../../../engines/change/carry-out.ts'
 import {
+  APPLIED,
   type ChangeContext,
   type ChangeDescription,
   type ChangeHandler,
+  compareValue,
+  readSameTopic,
+  sentOnce,
   toPropertyState,
-} from '../../../engines/change/change-handler.ts'
-import { readSameTopic } from '../../../engines/change/identity.ts'
-import { APPLIED } from '../../../engines/change/outcome.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
-import { normalize } from '../../../engines/cluster/view/config-values.ts'
+} from '../../../engines/change/index.ts'
+import { formatKafkaCommand, normalize } from '../../../engines/cluster/index.ts'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 import { type ConfigEffects, readBrokerEffects, readTopicEffects } from '../config-effects.ts'
 import { describeDataLoss } from '../data-loss.ts'

@@ -1,27 +1,30 @@
 /** Creates, changes, pauses, restarts and deletes connectors, changes their offsets, and requests snapshots. */
 
 import { createHash, createHmac, randomBytes } from 'node:crypto'
-import { describeError } from '#broker/base/logger'
-import { waitUntil } from '#broker/base/wait-until'
-import { parseJsonNode } from '#broker/data/json/json-node'
-import { findServiceError, ServiceError } from '#broker/system/http/service-error'
+import { describeError, waitUntil } from '#broker/base'
+import { parseJsonNode } from '#broker/data'
+import { findServiceError, ServiceError } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#contract/kafka/connect'
 import { PASSWORDS_KEY_PREFIX } from '#logic/changes/change-batches'
 import { CONNECTOR_MASK, listChangedSettings } from '#logic/connect/connector-secrets'
 import { formatShellCommand } from '#logic/shell/shell-command'
-import { combineReadings, compareValue, type Reading } from '../../../engines/change/carry-out.ts'
 import {
+  APPLIED,
   type ChangeContext,
   type ChangeDescription,
   type ChangeHandler,
+  combineReadings,
+  compareValue,
+  notApplied,
   type ObjectState,
+  type Outcome,
+  type Reading,
+  toOutcome,
   toPropertyState,
-} from '../../../engines/change/change-handler.ts'
-import { APPLIED, notApplied, type Outcome, toOutcome } from '../../../engines/change/outcome.ts'
-import { type ConnectClient, connectorPath } from '../../../engines/cluster/connect/connect-client.ts'
-import { readHasOldOffsets } from '../../../engines/cluster/connect/old-offsets.ts'
+} from '../../../engines/change/index.ts'
+import { type ConnectClient, connectorPath, readHasOldOffsets } from '../../../engines/cluster/index.ts'
 import { listEarlierChanges } from '../earlier-changes.ts'
 import { resultOrErrorMessage } from '../result-or-error-message.ts'
 

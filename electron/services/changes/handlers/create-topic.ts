@@ -3,12 +3,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
-import type { ChangeHandler } from '../../../engines/change/change-handler.ts'
-import { createTopicCommand, createTopics, validateTopics } from '../../../engines/change/create-topic.ts'
-import { readSameTopic } from '../../../engines/change/identity.ts'
-import { toOutcome } from '../../../engines/change/outcome.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
-import { normalizeAll } from '../../../engines/cluster/view/config-values.ts'
+import {
+  type ChangeHandler,
+  createTopicCommand,
+  createTopics,
+  readSameTopic,
+  toOutcome,
+  validateTopics,
+} from '../../../engines/change/index.ts'
+import { formatKafkaCommand, normalizeAll } from '../../../engines/cluster/index.ts'
 import { toErrorMessage } from '../result-or-error-message.ts'
 import { readOverrides, toTopicIdentity } from './delete-topic.ts'
 

@@ -1,17 +1,27 @@
 /** Deletes the records of a topic or of one partition, all or up to an offset. */
-import type { TopicMetadata } from '#broker'
-import { assert } from '#broker/base/assert'
+
+import { assert } from '#broker/base'
+import type { TopicMetadata } from '#broker/client'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { findRecordDeletionProblem } from '#logic/changes/record-deletion'
 import { formatShellCommand } from '#logic/shell/shell-command'
-import { sentOnce } from '../../../engines/change/carry-out.ts'
-import type { ChangeContext, ChangeHandler } from '../../../engines/change/change-handler.ts'
-import { findReplacement, readSameTopic, toTopicKey } from '../../../engines/change/identity.ts'
-import { combineErrors, notApplied } from '../../../engines/change/outcome.ts'
-import { readRecordDeletion } from '../../../engines/change/read-back.ts'
-import { readStartAndEndOffsets } from '../../../engines/cluster/offsets/read-offsets.ts'
-import { isRefusal } from '../../../engines/cluster/rights/refusals.ts'
-import { formatItemError, formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
+import {
+  type ChangeContext,
+  type ChangeHandler,
+  combineErrors,
+  findReplacement,
+  notApplied,
+  readRecordDeletion,
+  readSameTopic,
+  sentOnce,
+  toTopicKey,
+} from '../../../engines/change/index.ts'
+import {
+  formatItemError,
+  formatKafkaCommand,
+  isRefusal,
+  readStartAndEndOffsets,
+} from '../../../engines/cluster/index.ts'
 import { describeOwners, describeTopicUse } from '../topic-use.ts'
 
 type Deletion = Extract<ClusterChange, { type: 'deleteRecords' }>

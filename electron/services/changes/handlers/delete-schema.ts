@@ -1,18 +1,17 @@
 /** Deletes one or all versions of a schema registry subject. */
 
 import { z } from 'zod'
-import { subjectPath } from '#broker/client/registry/registry-client'
-import { NO_SETTINGS, readSubjectSettings } from '#broker/client/registry/subject-settings'
+import { NO_SETTINGS, readSubjectSettings, subjectPath } from '#broker/client'
 import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/kafka/changes'
-import { combineReadings } from '../../../engines/change/carry-out.ts'
-import type {
-  ChangeContext,
-  ChangeDescription,
-  ChangeHandler,
-} from '../../../engines/change/change-handler.ts'
-import { REGISTRY_KEY } from '../../../engines/change/identity.ts'
-import { APPLIED } from '../../../engines/change/outcome.ts'
-import type { RegistryReader } from '../../../engines/decode/registry-reader.ts'
+import {
+  APPLIED,
+  type ChangeContext,
+  type ChangeDescription,
+  type ChangeHandler,
+  combineReadings,
+  REGISTRY_KEY,
+} from '../../../engines/change/index.ts'
+import type { RegistryReader } from '../../../engines/decode/index.ts'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 import {
   createRegistryReader,

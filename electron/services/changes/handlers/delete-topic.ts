@@ -1,17 +1,23 @@
 /** Deletes a topic with its records. */
 
-import type { KafkaClient, TopicMetadata } from '#broker'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
+import type { KafkaClient, TopicMetadata } from '#broker/client'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol'
 import type { ClusterChange } from '#contract/kafka/changes'
-import { sentOnce } from '../../../engines/change/carry-out.ts'
-import type { ChangeContext, ChangeHandler } from '../../../engines/change/change-handler.ts'
-import { readSameTopic, toTopicKey } from '../../../engines/change/identity.ts'
-import { toOutcome } from '../../../engines/change/outcome.ts'
-import { STATS_TIMEOUT_MS } from '../../../engines/cluster/offsets/read-offsets.ts'
-import { isRefusal } from '../../../engines/cluster/rights/refusals.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
-import { toTopicOverrides } from '../../../engines/cluster/view/config-entries.ts'
-import { normalizeAll } from '../../../engines/cluster/view/config-values.ts'
+import {
+  type ChangeContext,
+  type ChangeHandler,
+  readSameTopic,
+  sentOnce,
+  toOutcome,
+  toTopicKey,
+} from '../../../engines/change/index.ts'
+import {
+  formatKafkaCommand,
+  isRefusal,
+  normalizeAll,
+  STATS_TIMEOUT_MS,
+  toTopicOverrides,
+} from '../../../engines/cluster/index.ts'
 import { describeOwners, describeTopicUse } from '../topic-use.ts'
 
 export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTopic' }>> = {

@@ -1,22 +1,26 @@
 /** Sets committed offsets of a group. This is how a reset is applied, staged, and undone from the activity log. */
 
-import { describeError } from '#broker/base/logger'
-import { partitionKey } from '#broker/base/partition-key'
+import { describeError, partitionKey } from '#broker/base'
 import type { ClusterChange } from '#contract/kafka/changes'
-import type { ChangeContext, ChangeHandler } from '../../../engines/change/change-handler.ts'
-import { findReplacement, readIdentities } from '../../../engines/change/identity.ts'
-import { readOffsetsBack } from '../../../engines/change/write-offsets.ts'
+import {
+  type ChangeContext,
+  type ChangeHandler,
+  findReplacement,
+  readIdentities,
+  readOffsetsBack,
+} from '../../../engines/change/index.ts'
 import {
   checkOffsetsChange,
   checkSnapshot,
+  formatKafkaCommand,
   formatOffsets,
+  type GroupState,
+  isRefusal,
+  readPositions,
   toOffsetsChange,
   toSavedOffsets,
   toWantedOffsets,
-} from '../../../engines/cluster/offsets/change-offsets.ts'
-import { type GroupState, readPositions } from '../../../engines/cluster/offsets/group-positions.ts'
-import { isRefusal } from '../../../engines/cluster/rights/refusals.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
+} from '../../../engines/cluster/index.ts'
 import { describeMoves, listOffsetLines } from '../describe-moves.ts'
 import { listEarlierChanges } from '../earlier-changes.ts'
 

@@ -1,19 +1,18 @@
 /** Sets or removes one client quota. */
 
-import { KafkaError } from '#broker'
-import { asSentence } from '#broker/data/text/sentence'
+import { asSentence } from '#broker/data'
+import { KafkaError } from '#broker/protocol'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/kafka/quotas'
-import { compareValue, sentOnce } from '../../../engines/change/carry-out.ts'
 import {
+  APPLIED,
   type ChangeContext,
   type ChangeHandler,
+  compareValue,
+  sentOnce,
   toPropertyState,
-} from '../../../engines/change/change-handler.ts'
-import { APPLIED } from '../../../engines/change/outcome.ts'
-import { STATS_TIMEOUT_MS } from '../../../engines/cluster/offsets/read-offsets.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
-import { readQuotas } from '../../../engines/cluster/view/read-quotas.ts'
+} from '../../../engines/change/index.ts'
+import { formatKafkaCommand, readQuotas, STATS_TIMEOUT_MS } from '../../../engines/cluster/index.ts'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 import { listEarlierChanges } from '../earlier-changes.ts'
 import { resultOrErrorMessage } from '../result-or-error-message.ts'

@@ -1,11 +1,10 @@
 /** Starts a run of the balancer. It has no undo, because the run has its own roll back. */
 
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { bytesToCopy } from '#logic/changes/reassignment'
-import type { ChangeHandler } from '../../../engines/change/change-handler.ts'
-import { APPLIED, notApplied, notSent } from '../../../engines/change/outcome.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
+import { APPLIED, type ChangeHandler, notApplied, notSent } from '../../../engines/change/index.ts'
+import { formatKafkaCommand } from '../../../engines/cluster/index.ts'
 import { resultOrErrorMessage } from '../result-or-error-message.ts'
 
 export const reassign: ChangeHandler<Extract<ClusterChange, { type: 'reassign' }>> = {

@@ -1,21 +1,22 @@
 /** Adds a version to a subject of the schema registry. */
-import { countOf } from '#broker/base/count-of'
-import { askVerdict } from '#broker/client/registry/ask-verdict'
-import { listLostFields, withoutFields } from '#broker/client/registry/open-fields'
-import { subjectPath } from '#broker/client/registry/registry-client'
-import { qualifyReferences } from '#broker/client/registry/subject-name'
-import { addVersion, findVersion, lookUp } from '#broker/client/registry/subject-versions'
-import { toSchemaBody } from '#broker/client/registry/whole-schema'
-import { nullIfStatus } from '#broker/system/http/service-error'
+import { countOf } from '#broker/base'
+import {
+  addVersion,
+  askVerdict,
+  findVersion,
+  listLostFields,
+  lookUp,
+  qualifyReferences,
+  subjectPath,
+  toSchemaBody,
+  withoutFields,
+} from '#broker/client'
+import { nullIfStatus } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
 import type { FieldChange } from '#contract/kafka/schemas'
-import type {
-  ChangeContext,
-  ChangeDescription,
-  ChangeHandler,
-} from '../../../engines/change/change-handler.ts'
-import type { RegistryReader } from '../../../engines/decode/registry-reader.ts'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from '../../../engines/change/index.ts'
+import type { RegistryReader } from '../../../engines/decode/index.ts'
 import { listEarlierChanges } from '../earlier-changes.ts'
 import {
   createRegistryReader,

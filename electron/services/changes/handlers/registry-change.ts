@@ -1,29 +1,30 @@
 /** Helpers that are shared by the handlers for schema registry changes. */
 
-import { toConfluentUrl } from '#broker/client/registry/apicurio-url'
-import { type OpenFields, withoutFields } from '#broker/client/registry/open-fields'
 import {
+  describeLoss,
   listSettingsRequests,
+  type OpenFields,
   readSubjectSettings,
   readUnusualMode,
-} from '#broker/client/registry/subject-settings'
-import { describeLoss } from '#broker/client/registry/subject-versions'
-import { splitUrls } from '#broker/model/split-urls'
-import { nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
+  toConfluentUrl,
+  withoutFields,
+} from '#broker/client'
+import { splitUrls } from '#broker/model'
+import { nullIfNotFound, nullIfStatus } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
 import type { Identity } from '#contract/values'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import {
+  APPLIED,
+  buildCurlSecurityOptions,
   type ChangeContext,
   type ChangeDescription,
+  type Outcome,
   toPropertyState,
-} from '../../../engines/change/change-handler.ts'
-import { buildCurlSecurityOptions } from '../../../engines/change/curl-options.ts'
-import { APPLIED, type Outcome } from '../../../engines/change/outcome.ts'
-import { toAppError } from '../../../engines/cluster/view/cluster-access.ts'
-import { openRegistry } from '../../../engines/decode/open-registry.ts'
-import { RegistryReader } from '../../../engines/decode/registry-reader.ts'
+} from '../../../engines/change/index.ts'
+import { toAppError } from '../../../engines/cluster/index.ts'
+import { openRegistry, RegistryReader } from '../../../engines/decode/index.ts'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 
 /** Maximum number of changes that are described in parallel. */

@@ -1,30 +1,31 @@
 /** Registers deleted versions of a subject again. The registry recognizes each schema and reuses its id. */
-import { describeError } from '#broker/base/logger'
-import { haveSameFields, withoutFields } from '#broker/client/registry/open-fields'
-import { subjectPath } from '#broker/client/registry/registry-client'
-import {
-  NO_SETTINGS,
-  readSubjectSettings,
-  type SubjectSettings,
-  writeSubjectSettings,
-} from '#broker/client/registry/subject-settings'
+import { describeError } from '#broker/base'
 import {
   addVersion,
   findVersion,
+  haveSameFields,
+  NO_SETTINGS,
   readSchemaById,
+  readSubjectSettings,
   readVersion,
-} from '#broker/client/registry/subject-versions'
-import { toSchemaBody, withoutInheriting } from '#broker/client/registry/whole-schema'
-import { findServiceError, nullIfNotFound, nullIfStatus } from '#broker/system/http/service-error'
+  type SubjectSettings,
+  subjectPath,
+  toSchemaBody,
+  withoutFields,
+  withoutInheriting,
+  writeSubjectSettings,
+} from '#broker/client'
+import { findServiceError, nullIfNotFound, nullIfStatus } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
-import { combineReadings, type Reading } from '../../../engines/change/carry-out.ts'
-import type {
-  ChangeContext,
-  ChangeDescription,
-  ChangeHandler,
-} from '../../../engines/change/change-handler.ts'
-import type { RegistryReader } from '../../../engines/decode/registry-reader.ts'
+import {
+  type ChangeContext,
+  type ChangeDescription,
+  type ChangeHandler,
+  combineReadings,
+  type Reading,
+} from '../../../engines/change/index.ts'
+import type { RegistryReader } from '../../../engines/decode/index.ts'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 import {
   createRegistryReader,

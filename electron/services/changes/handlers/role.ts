@@ -1,21 +1,22 @@
 /** Saves or deletes a role, together with its ACLs. After a failure at any step, the same change finishes the work. */
 
-import { waitUntil } from '#broker/base/wait-until'
+import { waitUntil } from '#broker/base'
 import { AppError } from '#contract/errors'
 import { type Acl, aclCommand, aclKey } from '#contract/kafka/acls'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { findRoleProblem, formatRole, planRole, ROLES_DENIED } from '#contract/kafka/roles'
 import { createLockoutCheck } from '#logic/access/acl-lockout'
-import { sentOnce } from '../../../engines/change/carry-out.ts'
 import {
+  APPLIED,
   type ChangeContext,
   type ChangeHandler,
+  MAX_ROLES,
+  readRoles,
+  sentOnce,
   toPropertyState,
-} from '../../../engines/change/change-handler.ts'
-import { APPLIED } from '../../../engines/change/outcome.ts'
-import { MAX_ROLES, readRoles, writeRole } from '../../../engines/change/role-topic.ts'
-import { toKafkaAcl } from '../../../engines/cluster/rights/acl-values.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
+  writeRole,
+} from '../../../engines/change/index.ts'
+import { formatKafkaCommand, toKafkaAcl } from '../../../engines/cluster/index.ts'
 import { listEarlierChanges } from '../earlier-changes.ts'
 import { readDefaultAccess } from '../read-default-access.ts'
 import { resultOrErrorMessage } from '../result-or-error-message.ts'

@@ -1,7 +1,10 @@
 /** Tests schema, compatibility and mode changes against a real schema registry. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type HostedService, type RunningCluster, startRegistry, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import type { HostedService } from '#broker/ecosystem/service'
+import type { RunningCluster } from '#broker/launch'
+import { startRegistry } from '#broker/launch/start-services'
+import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ChangeResult, ClusterChange } from '#contract/kafka/changes'

@@ -1,19 +1,19 @@
 /** Sets or removes the compatibility level of a subject or of the schema registry. */
 
-import { listSubjects } from '#broker/client/registry/list-subjects'
-import { listLostFields } from '#broker/client/registry/open-fields'
-import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/client/registry/subject-batch'
 import {
+  listLostFields,
+  listSubjects,
+  MAX_PARALLEL_SUBJECTS,
   NO_SETTINGS,
   readSubjectSettings,
+  SubjectBatch,
   type SubjectSettings,
   writeSubjectSettings,
-} from '#broker/client/registry/subject-settings'
-import { formatNames } from '#broker/data/text/format-names'
+} from '#broker/client'
+import { formatNames } from '#broker/data'
 import type { ClusterChange } from '#contract/kafka/changes'
-import { compareValue } from '../../../engines/change/carry-out.ts'
-import { type ChangeHandler, toPropertyState } from '../../../engines/change/change-handler.ts'
-import type { RegistryReader } from '../../../engines/decode/registry-reader.ts'
+import { type ChangeHandler, compareValue, toPropertyState } from '../../../engines/change/index.ts'
+import type { RegistryReader } from '../../../engines/decode/index.ts'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 import {
   createRegistryReader,

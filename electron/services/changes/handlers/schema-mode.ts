@@ -1,17 +1,17 @@
 /** Sets or removes the mode of a subject or of the schema registry. */
 
 import { z } from 'zod'
-import { nullIfNotFound } from '#broker/system/http/service-error'
+import { nullIfNotFound } from '#broker/system'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { RegistryMode } from '#contract/kafka/schemas'
-import { compareValue } from '../../../engines/change/carry-out.ts'
 import {
+  APPLIED,
   type ChangeContext,
   type ChangeHandler,
+  compareValue,
   toPropertyState,
-} from '../../../engines/change/change-handler.ts'
-import { APPLIED } from '../../../engines/change/outcome.ts'
-import type { RegistryReader } from '../../../engines/decode/registry-reader.ts'
+} from '../../../engines/change/index.ts'
+import type { RegistryReader } from '../../../engines/decode/index.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
 type SchemaMode = Extract<ClusterChange, { type: 'schemaMode' }>

@@ -1,9 +1,7 @@
 /** Replaces the settings of a subject other than its compatibility level. */
-import { type OpenFields, toComparable } from '#broker/client/registry/open-fields'
-import { readSubjectSettings, writeSubjectSettings } from '#broker/client/registry/subject-settings'
+import { type OpenFields, readSubjectSettings, toComparable, writeSubjectSettings } from '#broker/client'
 import type { ClusterChange } from '#contract/kafka/changes'
-import { compareValue } from '../../../engines/change/carry-out.ts'
-import { type ChangeHandler, toPropertyState } from '../../../engines/change/change-handler.ts'
+import { type ChangeHandler, compareValue, toPropertyState } from '../../../engines/change/index.ts'
 import {
   createRegistryReader,
   describeRegistryChanges,

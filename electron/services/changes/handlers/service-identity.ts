@@ -1,10 +1,9 @@
 /** Binds a change to the schema registry or the Connect cluster that gets it, because a connection can be edited. */
-import { splitUrls } from '#broker/model/split-urls'
+import { splitUrls } from '#broker/model'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { type Identity, isLocalId } from '#contract/values'
-import type { ChangeContext } from '../../../engines/change/change-handler.ts'
-import { CONNECT_KEY, REGISTRY_KEY } from '../../../engines/change/identity.ts'
+import { type ChangeContext, CONNECT_KEY, REGISTRY_KEY } from '../../../engines/change/index.ts'
 
 /** Empty for the services that Loupe runs itself, whose ports can change. */
 export function findServiceIdentity(change: ClusterChange, context: ChangeContext): Identity {

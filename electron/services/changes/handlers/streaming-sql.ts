@@ -5,11 +5,11 @@ import type { ClusterChange } from '#contract/kafka/changes'
 import { KsqlEvent, ksql } from '#contract/kafka/ksql'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import {
+  APPLIED,
   type ChangeContext,
   type ChangeHandler,
   toPropertyState,
-} from '../../../engines/change/change-handler.ts'
-import { APPLIED } from '../../../engines/change/outcome.ts'
+} from '../../../engines/change/index.ts'
 import { resultOrErrorMessage } from '../result-or-error-message.ts'
 
 type SqlChange = Extract<ClusterChange, { type: 'streamingSql' }>

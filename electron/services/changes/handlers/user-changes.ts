@@ -3,16 +3,16 @@
  * restored. Only the creation of a user can be undone.
  */
 
-import { assert } from '#broker/base/assert'
+import { assert } from '#broker/base'
 import type { ClusterChange } from '#contract/kafka/changes'
-import { sentOnce } from '../../../engines/change/carry-out.ts'
 import {
+  APPLIED,
   type ChangeContext,
   type ChangeHandler,
+  sentOnce,
   toPropertyState,
-} from '../../../engines/change/change-handler.ts'
-import { APPLIED } from '../../../engines/change/outcome.ts'
-import { formatKafkaCommand } from '../../../engines/cluster/view/cluster-access.ts'
+} from '../../../engines/change/index.ts'
+import { formatKafkaCommand } from '../../../engines/cluster/index.ts'
 import { resultOrErrorMessage } from '../result-or-error-message.ts'
 
 const LOST_PASSWORD_MESSAGE =

@@ -1,10 +1,8 @@
 /** Reads from Kubernetes with the user's `kubectl`, so that their login plug-ins work. */
 import os from 'node:os'
 import type { z } from 'zod'
-import { describeError } from '#broker/base/logger'
-import { MIB } from '#broker/base/units'
-import { parseFields } from '#broker/system/http/read-token'
-import { runProgram } from '#broker/system/http/user-program'
+import { describeError, MIB } from '#broker/base'
+import { parseFields, runProgram } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { KubernetesScope } from '#contract/types/kubernetes'
 

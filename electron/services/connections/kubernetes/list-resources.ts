@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { describeError } from '#broker/base/logger'
+import { describeError } from '#broker/base'
 import { type KubectlScope, readWithKubectl } from './kubectl.ts'
 
 export interface Lister {

@@ -1,5 +1,5 @@
 /** Chooses the groups of a list whose past is worth a read. */
-import { DAY_MS } from '#broker/base/units'
+import { DAY_MS } from '#broker/base'
 import { numberOf } from '#contract/figure'
 import type { GroupStats } from '#contract/kafka/history'
 import type { VerdictCause } from '#contract/types/verdict'

@@ -1,6 +1,6 @@
 /** Tells where a group stood at a time, from stretches of `__consumer_offsets`. What they do not prove stays unknown. */
-import { partitionKey } from '#broker/base/partition-key'
-import { listEvents, type Stretch } from '../../../engines/cluster/offsets/log-stretch.ts'
+import { partitionKey } from '#broker/base'
+import { listEvents, type Stretch } from '../../../engines/cluster/index.ts'
 
 /** What was read of one partition of `__consumer_offsets`. The last stretch reaches the end of the log. */
 export interface GroupLog {

@@ -1,8 +1,8 @@
 /** Tells where partitions ended at earlier times. Only the timestamps of their records say that, so they are checked. */
-import type { TopicPartition } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
-import { findOffsetsAtTimes } from '../../../engines/cluster/offsets/offsets-at-times.ts'
-import type { ClusterView } from '../../../engines/cluster/view/cluster-view.ts'
+
+import { partitionKey } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
+import { type ClusterView, findOffsetsAtTimes } from '../../../engines/cluster/index.ts'
 
 const PARALLEL_LOOKUPS = 48
 /** The clocks of a producer, a broker and this computer can differ by this much. */

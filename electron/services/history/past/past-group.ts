@@ -1,8 +1,6 @@
 /** Builds the snapshots that Loupe would have taken of a group, had it been watching. */
-import { partitionKey } from '#broker/base/partition-key'
-import { MINUTE_MS } from '#broker/base/units'
-import { listEvents } from '../../../engines/cluster/offsets/log-stretch.ts'
-import type { ClusterView } from '../../../engines/cluster/view/cluster-view.ts'
+import { MINUTE_MS, partitionKey } from '#broker/base'
+import { type ClusterView, listEvents } from '../../../engines/cluster/index.ts'
 import type { GroupReading } from '../group-reading.ts'
 import type { OffsetsSnapshot } from '../read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'

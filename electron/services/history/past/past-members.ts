@@ -1,7 +1,6 @@
 /** Tells who was in a group, from stretches of `__consumer_offsets`. */
-import { decodeSubscribedTopics } from '#broker/protocol/consumer-protocol'
-import { KafkaError } from '#broker/protocol/kafka-error'
-import { type GroupEvent, listEvents } from '../../../engines/cluster/offsets/log-stretch.ts'
+import { decodeSubscribedTopics, KafkaError } from '#broker/protocol'
+import { type GroupEvent, listEvents } from '../../../engines/cluster/index.ts'
 import type { GroupReading, SampledMember } from '../group-reading.ts'
 import type { GroupLog } from './past-commits.ts'
 

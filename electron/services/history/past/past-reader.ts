@@ -3,17 +3,14 @@
  * timestamps of their topics tell where those ended. The result is snapshots like the sampler's: they go into the history
  * and through the rules of the verdict. If anything fails, Loupe watches the group as it does without the right to read.
  */
-import { KafkaError, type TopicMetadata } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { DAY_MS, MINUTE_MS } from '#broker/base/units'
-import { asSentence } from '#broker/data/text/sentence'
-import { OFFSETS_TOPIC } from '#broker/server/group/offsets-topic'
-import { hashKey, toKafkaPartition } from '#broker/server/replication/partition-for-key'
+
+import { BoundedCache, type Clock, DAY_MS, describeError, MINUTE_MS } from '#broker/base'
+import type { TopicMetadata } from '#broker/client'
+import { asSentence } from '#broker/data'
+import { KafkaError } from '#broker/protocol'
+import { hashKey, OFFSETS_TOPIC, toKafkaPartition } from '#broker/server'
 import type { ConnectionId } from '#contract/values'
-import { mayReadLog } from '../../../engines/cluster/offsets/log-stretch.ts'
-import type { ClusterView } from '../../../engines/cluster/view/cluster-view.ts'
+import { type ClusterView, mayReadLog } from '../../../engines/cluster/index.ts'
 import type { HistoryStore } from '../history-store.ts'
 import { type GroupSample, MAX_SAMPLED_GROUPS, type OffsetsSnapshot } from '../read-snapshot.ts'
 import type { CommitTracker } from '../verdict/commit-tracker.ts'

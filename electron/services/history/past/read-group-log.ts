@@ -3,15 +3,19 @@
  * it. Of a log that is too large, it then reads stretches at regular times, and more where a group has stopped or started.
  */
 
-import { KafkaError, type TopicMetadata } from '#broker'
-import { KIB } from '#broker/base/units'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
-import { OFFSETS_TOPIC } from '#broker/server/group/offsets-topic'
+import { KIB } from '#broker/base'
+import type { TopicMetadata } from '#broker/client'
+import { EARLIEST_TIMESTAMP, KafkaError, LATEST_TIMESTAMP } from '#broker/protocol'
+import { OFFSETS_TOPIC } from '#broker/server'
 import { incomplete, type WithCaveats } from '#contract/caveat'
-import { joinStretches, parseStretch, type Stretch } from '../../../engines/cluster/offsets/log-stretch.ts'
-import { findOffsetsAtTimes } from '../../../engines/cluster/offsets/offsets-at-times.ts'
-import type { ClusterView } from '../../../engines/cluster/view/cluster-view.ts'
-import { withFollowers } from '../../../engines/cluster/view/followers.ts'
+import {
+  type ClusterView,
+  findOffsetsAtTimes,
+  joinStretches,
+  parseStretch,
+  type Stretch,
+  withFollowers,
+} from '../../../engines/cluster/index.ts'
 import { findEdges, type GroupLog, listCommits } from './past-commits.ts'
 
 const FIRST_READ_OFFSETS = 200

@@ -1,5 +1,5 @@
 /** Learns how often a group commits, and in which steps. Kafka does not tell, and the rules must know when a commit is overdue. */
-import { MINUTE_MS } from '#broker/base/units'
+import { MINUTE_MS } from '#broker/base'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import { type ConsumerProgress, MAX_COMMIT_PAUSE_MS } from './consumer-progress.ts'
 import type { PartitionProgress } from './partition-progress.ts'

@@ -4,10 +4,9 @@
  * It also finds groups that once had members, and whose consumers assign partitions themselves. Kafka shows no difference
  * between their commits and an offset reset, but only a consumer moves forward again and again.
  */
-import type { TopicPartition } from '#broker'
-import { BoundedCache } from '#broker/base/bounded-cache'
-import { partitionKey } from '#broker/base/partition-key'
-import { MINUTE_MS } from '#broker/base/units'
+
+import { BoundedCache, MINUTE_MS, partitionKey } from '#broker/base'
+import type { TopicPartition } from '#broker/client'
 import {
   type GroupSample,
   MAX_SAMPLED_GROUPS,

@@ -1,5 +1,5 @@
 /** Remembers what one consumer has committed in all its partitions. It works on them in turn, so they count together. */
-import { MINUTE_MS } from '#broker/base/units'
+import { MINUTE_MS } from '#broker/base'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import type { PartitionProgress } from './partition-progress.ts'
 

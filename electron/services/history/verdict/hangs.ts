@@ -2,7 +2,7 @@
  * Finds the partitions in which a group does not get on. Offsets cannot tell which record is the cause: a consumer that
  * hangs or crashes stands still in all its partitions, and its commit can be a whole batch before the record.
  */
-import { partitionKey } from '#broker/base/partition-key'
+import { partitionKey } from '#broker/base'
 import type { PartitionDelay } from '../delays.ts'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import { isWithinStep } from './commit-habit.ts'

@@ -1,5 +1,5 @@
 /** Remembers who has been in a group, and which topics they have wanted. Kafka tells that only of a stable group. */
-import { MINUTE_MS } from '#broker/base/units'
+import { MINUTE_MS } from '#broker/base'
 import type { GroupReading } from '../group-reading.ts'
 
 const MAX_DEPARTURES = 20

@@ -2,8 +2,7 @@
  * Remembers a group from one snapshot to the next. Kafka tells only where a group is, and a slow consumer and a stuck one
  * can be at the same place.
  */
-import { partitionKey } from '#broker/base/partition-key'
-import { MINUTE_MS } from '#broker/base/units'
+import { MINUTE_MS, partitionKey } from '#broker/base'
 import type { GroupReading } from '../group-reading.ts'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import { trackCommitHabit } from './commit-habit.ts'

@@ -1,5 +1,5 @@
 /** The rules for the verdict of one partition. The first one that applies decides. */
-import { MINUTE_MS } from '#broker/base/units'
+import { MINUTE_MS } from '#broker/base'
 import { numberOf, reaches } from '#contract/figure'
 import type { VerdictCause, VerdictKind } from '#contract/types/verdict'
 import { BEHIND_SECONDS } from '#logic/health/lag'

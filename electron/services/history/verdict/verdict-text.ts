@@ -1,7 +1,6 @@
 /** The reason for a verdict, as a clause whose subject is the group. */
-import { assertNever } from '#broker/base/assert'
-import { formatRate } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { assertNever } from '#broker/base'
+import { formatDuration, formatRate } from '#broker/data'
 import { type Figure, formatFigure } from '#contract/figure'
 import type { GroupStats } from '#contract/kafka/history'
 import type { VerdictCause } from '#contract/types/verdict'

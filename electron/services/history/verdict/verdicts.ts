@@ -3,8 +3,7 @@
  * one verdict. `progress.ts` remembers the snapshots, `evidence.ts` and `hangs.ts` prove that a consumer is stuck, and
  * `verdict-rules.ts` judges each partition. `simulation.test.ts` compares the result with the truth.
  */
-import { partitionKey } from '#broker/base/partition-key'
-import { DAY_MS } from '#broker/base/units'
+import { DAY_MS, partitionKey } from '#broker/base'
 import { numberOf, reaches } from '#contract/figure'
 import type { GroupStats } from '#contract/kafka/history'
 import { type GroupVerdict, type PartitionVerdict, VerdictKind } from '#contract/types/verdict'

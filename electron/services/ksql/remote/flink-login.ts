@@ -2,7 +2,7 @@
  * The options with which Flink reaches the brokers and the registry of a connection. In the SQL that the user sees, a placeholder
  * stands for each secret. The back end fills it in just before it sends the statement.
  */
-import type { ClientAccess } from '#broker'
+import type { ClientAccess } from '#broker/client'
 import { type FlinkTarget, quoteText, tokenize } from '#broker/ecosystem/ksql/index'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'

@@ -1,11 +1,11 @@
 /** A session of Flink's SQL Gateway. Closing it cancels its SELECT jobs, but not its INSERT jobs. */
 import { z } from 'zod'
-import { systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
-import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
+import { delay } from '#broker/base'
+import { getJsonProperty, parseJsonNode } from '#broker/data'
+import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
-import type { EngineClient } from '../../../engines/cluster/streaming/engine-client.ts'
+import type { EngineClient } from '../../../engines/cluster/index.ts'
 import { toCell } from './json-cell.ts'
 
 /** The oldest version that has `rowFormat`. Flink has it since 1.17. */

@@ -5,7 +5,7 @@ import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { FlinkTranslation } from '#contract/kafka/ksql'
 import type { ConnectionId } from '#contract/values'
-import type { createKsqlRequests } from '../../../engines/cluster/streaming/ksql-requests.ts'
+import type { createKsqlRequests } from '../../../engines/cluster/index.ts'
 import type { KsqlAccess } from '../ksql-servers.ts'
 import { FlinkLogin } from './flink-login.ts'
 

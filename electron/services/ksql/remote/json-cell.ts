@@ -1,6 +1,6 @@
 /** Turns a JSON value of a remote engine into the text of a cell, in the form that the built-in engine uses. */
-import type { JsonNode } from '#broker/data/json/json-node'
-import { Decimal, MAX_DECIMAL_DIGITS } from '#broker/data/serde/values/decimal'
+import type { JsonNode } from '#broker/data'
+import { Decimal, MAX_DECIMAL_DIGITS } from '#broker/data/serde'
 
 /** `source` is the text that `node` was parsed from. */
 export function toCell(node: JsonNode | undefined, type: string, source: string): string | null {

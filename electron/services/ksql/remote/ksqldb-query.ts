@@ -1,7 +1,7 @@
 /** Reads the rows of ksqlDB's route `/query`, which sends one JSON array with an item on each line. */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { getJsonProperty, parseJsonNode } from '#broker/data/json/json-node'
+import { getJsonProperty, parseJsonNode } from '#broker/data'
 import {
   fingerprintOf,
   KsqlError,
@@ -15,7 +15,7 @@ import {
 import { AppError } from '#contract/errors'
 import type { KsqlEvent } from '#contract/kafka/ksql'
 import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
-import type { EngineClient } from '../../../engines/cluster/streaming/engine-client.ts'
+import type { EngineClient } from '../../../engines/cluster/index.ts'
 import { toCell } from './json-cell.ts'
 import { SourceDescription } from './ksqldb-entities.ts'
 

@@ -2,14 +2,13 @@
  * Runs the statements of a script on a remote engine. The engine's own parser has the last word, so only the first words of a
  * statement are read here. An unknown statement counts as a change.
  */
-import { listSecretParts } from '#broker/data/text/config-secrets'
-import { MASK } from '#broker/data/text/mask'
+import { listSecretParts, MASK } from '#broker/data'
 import { KsqlError, labelOf, type Span, tokenize } from '#broker/ecosystem/ksql/index'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent, KsqlStep, RemoteEngine } from '#contract/kafka/ksql'
 import type { ConnectionId } from '#contract/values'
-import { EngineClient } from '../../../engines/cluster/streaming/engine-client.ts'
+import { EngineClient } from '../../../engines/cluster/index.ts'
 import type { KsqlAccess } from '../ksql-servers.ts'
 
 export type RemoteScript = Parameters<AppServices['ksql']['check']>[0] & { readonly allowsChanges: boolean }

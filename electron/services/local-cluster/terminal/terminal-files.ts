@@ -5,9 +5,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import { isObject } from '#broker/base/objects'
+import { isObject } from '#broker/base'
 import type { ConnectionId } from '#contract/values'
-import type { LocalConnection } from '../../../engines/cluster/view/local-connection.ts'
+import type { LocalConnection } from '../../../engines/cluster/index.ts'
 import { createAddressWriter, readAddressFile } from '../../../platform/local-address.ts'
 import type { ClusterHost } from '../cluster-host.ts'
 

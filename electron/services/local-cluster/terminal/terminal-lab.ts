@@ -1,8 +1,8 @@
 /** Both ends of the calls to the lab of a cluster that `loupe cluster` runs. */
-import type { ApplicationLab } from '#broker/model/applications/application-lab'
+import type { ApplicationLab } from '#broker/model'
 import { AppError } from '#contract/errors'
 import { withFaultErrors } from '#logic/audit/with-fault-errors'
-import type { ReachableLab } from '../../../engines/cluster/view/reachable-lab.ts'
+import type { ReachableLab } from '../../../engines/cluster/index.ts'
 import type { TerminalLink } from './terminal-link.ts'
 
 type Part = keyof ApplicationLab

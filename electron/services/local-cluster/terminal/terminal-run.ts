@@ -1,6 +1,6 @@
-import type { ClusterServices, LocalCluster, openLocalCluster } from '#broker'
-import type { DeploymentReport } from '#broker/launch/deployment'
-import type { Deployment, DeploymentSource } from '../../../engines/project/read-deployment.ts'
+import type { ClusterServices, DeploymentReport, openLocalCluster } from '#broker/launch'
+import type { LocalCluster } from '#broker/server'
+import type { Deployment, DeploymentSource } from '../../../engines/project/index.ts'
 
 type Configs = Readonly<Record<string, string>>
 

@@ -1,8 +1,6 @@
 /** Sends one post to a webhook, and tells which refusals last. */
-import { NetworkError } from '#broker/base/network'
-import { MIB } from '#broker/base/units'
-import { splitLogin } from '#broker/system/http/http-client'
-import { findServiceError } from '#broker/system/http/service-error'
+import { MIB, NetworkError } from '#broker/base'
+import { findServiceError, splitLogin } from '#broker/system'
 import type { Platform } from '../../../platform/platform.ts'
 import { requestText } from '../http-text.ts'
 import type { StoredWebhook } from '../metrics-settings.ts'

@@ -2,10 +2,8 @@
  * Delivers the notifications of one connection to its webhook, one at a time and in order: a repeated "resolved" that
  * overtook a later "firing" would end that alert at the receiver. The queue is only in memory.
  */
-import { type Clock, delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base/units'
-import { findServiceError } from '#broker/system/http/service-error'
+import { type Clock, delay, describeError, HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base'
+import { findServiceError } from '#broker/system'
 import { BODY_REFUSALS, type OpenWebhook, postOnce, WEBHOOK_REFUSALS } from './post-once.ts'
 import { keepsAlerts, type Notification, type Post, toPosts } from './webhook-posts.ts'
 

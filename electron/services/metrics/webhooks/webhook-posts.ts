@@ -3,8 +3,7 @@
  * users' text, so no receiver may read them as markup or as a mention.
  */
 import { createHash } from 'node:crypto'
-import { assertNever } from '#broker/base/assert'
-import { MINUTE_MS } from '#broker/base/units'
+import { assertNever, MINUTE_MS } from '#broker/base'
 import type { WebhookKind } from '#contract/kafka/metrics'
 import type { AlertChange } from '../alert-checker.ts'
 import { describeAlerts } from '../describe-alerts.ts'

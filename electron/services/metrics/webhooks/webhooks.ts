@@ -1,6 +1,5 @@
 /** Sets the webhook of each connection, and passes alerts on to it. */
-import type { Clock } from '#broker/base/clock'
-import { describeError, type Logger } from '#broker/base/logger'
+import { type Clock, describeError, type Logger } from '#broker/base'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { AlertListing } from '#contract/kafka/metrics'

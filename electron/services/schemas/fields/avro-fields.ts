@@ -1,14 +1,15 @@
 /** Lists the fields of an Avro schema. Assumes that the schema is valid. */
-import { toAvroJson } from '#broker/data/serde/avro/avro-codec'
-import { namespaceOf, toFullName } from '#broker/data/serde/avro/parse-avro'
 import {
   isJsonObject,
   type JsonObject,
   type JsonValue,
+  namespaceOf,
   parseExactJson,
+  type ReferencedSchema,
   stringifyExactly,
-} from '#broker/data/serde/json-text/exact-json'
-import type { ReferencedSchema } from '#broker/data/serde/schema-source'
+  toAvroJson,
+  toFullName,
+} from '#broker/data/serde'
 import { toPlainText } from './exact-text.ts'
 import { describeRoot, type FieldLimit, formatUnionType, type ListedField } from './field-list.ts'
 

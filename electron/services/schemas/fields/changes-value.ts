@@ -1,5 +1,5 @@
 /** Compares the value of a field as two versions decode it. Another way to print the same value is no change. */
-import { isJsonObject, type JsonValue, stringifyExactly } from '#broker/data/serde/json-text/exact-json'
+import { isJsonObject, type JsonValue, stringifyExactly } from '#broker/data/serde'
 import type { ListedField } from './field-list.ts'
 
 export interface ChangedField {

@@ -1,5 +1,4 @@
-import type { JsonValue } from '#broker/data/serde/json-text/exact-json'
-import { stringifyExactly } from '#broker/data/serde/json-text/exact-json'
+import { type JsonValue, stringifyExactly } from '#broker/data/serde'
 
 /** Like `stringifyExactly`, but returns a string value without quotes. */
 export function toPlainText(value: JsonValue | undefined): string {

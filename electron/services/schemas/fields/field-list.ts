@@ -1,5 +1,5 @@
 /** A format-independent description of schema fields, used to list and compare them. */
-import { countOf } from '#broker/base/count-of'
+import { countOf } from '#broker/base'
 import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { SchemaField } from '#contract/kafka/schemas'
 

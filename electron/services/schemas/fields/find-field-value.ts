@@ -1,4 +1,4 @@
-import type { JsonValue } from '#broker/data/serde/json-text/exact-json'
+import type { JsonValue } from '#broker/data/serde'
 
 /**
  * Returns the value of a field path such as `items.sku`. In an array, uses the first item that has the field. Returns

@@ -5,9 +5,9 @@ import {
   type JsonObject,
   type JsonValue,
   parseExactJson,
+  type ReferencedSchema,
   stringifyExactly,
-} from '#broker/data/serde/json-text/exact-json'
-import type { ReferencedSchema } from '#broker/data/serde/schema-source'
+} from '#broker/data/serde'
 import { splitJsonPointer } from '../json-text.ts'
 import {
   describeRoot,

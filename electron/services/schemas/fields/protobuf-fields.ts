@@ -1,9 +1,7 @@
 /** Lists the fields of a `.proto` file. Assumes that the file is valid. */
 
 import protobuf from 'protobufjs'
-import { allMessages } from '#broker/data/serde/protobuf/message-indexes'
-import { type ProtoFile, parseProtoFile } from '#broker/data/serde/protobuf/parse-protobuf'
-import type { SchemaText } from '#broker/data/serde/schema-codec'
+import { allMessages, type ProtoFile, parseProtoFile, type SchemaText } from '#broker/data/serde'
 import { describeRoot, type FieldLimit, type ListedField } from './field-list.ts'
 
 /** Lists the fields of one message. */

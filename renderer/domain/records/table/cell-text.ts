@@ -1,7 +1,6 @@
 /** The text of a cell, on the screen and in a spreadsheet. */
 
-import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/data/paths/json-outline'
-import { plural } from '#broker/data/text/format-number'
+import { findJsonRoot, listJsonChildren, plural, readJsonScalar } from '#broker/data'
 import type { Cell } from '#logic/records/cells'
 import { parseInstant } from '#logic/records/sort-records'
 import { formatDateTime, type TimeZone } from '../../../lib/format-time.ts'

@@ -1,4 +1,4 @@
-import { openEnvelope } from '#broker/data/paths/wrappers'
+import { openEnvelope } from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { pathText } from '#logic/filter/condition'

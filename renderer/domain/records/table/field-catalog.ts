@@ -3,10 +3,7 @@
  * live tail neither the order nor a width changes, so that columns do not jump.
  */
 
-import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/data/paths/json-outline'
-import { ValueView } from '#broker/data/paths/value-view'
-import { openEnvelope } from '#broker/data/paths/wrappers'
-import { MASK } from '#broker/data/text/mask'
+import { findJsonRoot, type JsonSpan, listJsonChildren, MASK, openEnvelope, ValueView } from '#broker/data'
 import { MAX_FIELD_COLUMNS } from '#contract/app/views'
 import type { RecordPreview, SchemaKey } from '#contract/kafka/messages'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'

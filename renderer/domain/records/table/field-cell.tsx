@@ -1,4 +1,4 @@
-import { OPERATIONS } from '#broker/data/paths/wrappers'
+import { OPERATIONS } from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { Cell } from '#logic/records/cells'
 import { listFields } from '#logic/records/cells'

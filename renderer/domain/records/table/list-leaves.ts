@@ -1,6 +1,6 @@
 /** Finds the fields of a value that get a column: those of `listOpenedFields`, and the leaves inside them. */
 
-import { ValueView } from '#broker/data/paths/value-view'
+import { ValueView } from '#broker/data'
 import { MAX_FIELD_COLUMNS } from '#contract/app/views'
 import {
   type Cell,

@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react'
-import { findEnvelope } from '#broker/data/paths/wrappers'
+import { findEnvelope } from '#broker/data'
 import type { PayloadPreview } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { readInteger } from '#logic/records/hex-text'

@@ -2,7 +2,7 @@
  * Orders the columns by what a person can read in them. A sample of the values decides what a field is. Its own name only
  * chooses among fields of one kind, and the names of its parents do not count.
  */
-import { MASK } from '#broker/data/text/mask'
+import { MASK } from '#broker/data'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
 import type { Cell } from '#logic/records/cells'
 

@@ -1,7 +1,6 @@
 /** Joins a record before and after a change into one list of fields, with those that differ first. */
 
-import { ValueView } from '#broker/data/paths/value-view'
-import { findEnvelope } from '#broker/data/paths/wrappers'
+import { findEnvelope, ValueView } from '#broker/data'
 import { pathText } from '#logic/filter/condition'
 
 /** A record as text. A null is a missing key, a tombstone, or a header without a value. */

@@ -1,7 +1,7 @@
 /** Draws a key, a value or a header in the form that `record-texts.ts` has chosen. */
 import { Download } from 'lucide-react'
 import { useState } from 'react'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import type { Payload } from '#contract/kafka/messages'
 import { saveFile } from '../../../lib/save-file.ts'
 import { IconButton, LinkButton } from '../../../ui/button.tsx'

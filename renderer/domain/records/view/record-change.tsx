@@ -2,7 +2,7 @@
 import { useHotkeys } from '@mantine/hooks'
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { Fragment, type ReactNode, useMemo, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { IconButton, LinkButton } from '../../../ui/button.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
 import { type FieldChange, listChanges, MIN_CUT_CHARACTERS, type TextRecord } from './list-changes.ts'

@@ -1,8 +1,7 @@
 /** The texts that the view of a record draws, and the matches in them. */
 
-import { LONG_BYTES } from '#broker/base/units'
-import { findJsonValue } from '#broker/data/paths/json-outline'
-import { openEnvelope } from '#broker/data/paths/wrappers'
+import { LONG_BYTES } from '#broker/base'
+import { findJsonValue, openEnvelope } from '#broker/data'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
   type Payload,

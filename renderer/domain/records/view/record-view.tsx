@@ -1,7 +1,7 @@
 /** Shows a whole record in one scroll: key, value and headers. Ctrl+F finds a text in them, also in folded parts. */
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import type { RecordDetail, RecordPreview } from '#contract/kafka/messages'
 import { looksLikeXml } from '#logic/records/xml-text'
 import { isLetterKey } from '../../../lib/keys.ts'

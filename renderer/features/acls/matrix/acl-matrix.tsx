@@ -2,7 +2,7 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { z } from 'zod'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import {
   ACL_WILDCARD,
   type Acl,

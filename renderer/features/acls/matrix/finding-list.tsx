@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Acl } from '#contract/kafka/acls'
 import { MAX_CHANGES } from '#contract/kafka/changes'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'

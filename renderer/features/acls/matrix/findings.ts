@@ -1,6 +1,6 @@
 /** Finds ACLs that are too broad, that contradict each other, or that are unused. */
-import { formatNames } from '#broker/data/text/format-names'
-import { coversHost } from '#broker/model/host-ranges'
+import { formatNames } from '#broker/data'
+import { coversHost } from '#broker/model'
 import {
   ACL_WILDCARD,
   type Acl,

@@ -1,6 +1,6 @@
 /** Chooses the rows and columns of the matrix, which has room for only a part of a large cluster. */
 
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter } from '#broker/data'
 import { ACL_WILDCARD, type Acl } from '#contract/kafka/acls'
 
 export interface Axes {

@@ -1,8 +1,6 @@
 /** Formats and parses quota values, and finds the quota that applies to a client. */
 
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatInteger } from '#broker/data/text/format-number'
-import { formatTypedNumber, readSize } from '#broker/data/text/read-amount'
+import { formatBytes, formatInteger, formatTypedNumber, readSize } from '#broker/data'
 import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/kafka/quotas'
 
 export const QUOTA_TEXTS: Readonly<Record<QuotaName, { readonly label: string; readonly help: string }>> = {

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { OPERATIONS_BY_RESOURCE_TYPE, toKafkaCliName, toPrincipal } from '#contract/kafka/acls'
 import { ClusterChange } from '#contract/kafka/changes'
 import {

@@ -1,6 +1,6 @@
 /** Formats and parses ACLs as CSV, JSON and kafka-acls.sh commands. */
 
-import { type CsvForm, formatCsvText } from '#broker/data/text/csv-text'
+import { type CsvForm, formatCsvText } from '#broker/data'
 import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/kafka/acls'
 import { parseAclCommands } from '#logic/access/parse-acl-commands'
 import { lineNumberAt, parseJsonFile, unwrapText } from '#logic/files/text-file'

@@ -1,7 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import type { CsvForm } from '#broker/data/text/csv-text'
-import { plural } from '#broker/data/text/format-number'
+import { type CsvForm, plural } from '#broker/data'
 import { aclKey, type ListedAcls } from '#contract/kafka/acls'
 import { MAX_CHANGES } from '#contract/kafka/changes'
 import { listAclMistakes } from '#logic/access/acl-mistakes'

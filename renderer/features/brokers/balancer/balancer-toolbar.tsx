@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter, plural } from '#broker/data'
 import { Assignment } from '#contract/kafka/balancer'
 import { readReassignmentFile } from '#logic/changes/reassignment'
 import { useClient } from '../../../bridge/client-context.tsx'

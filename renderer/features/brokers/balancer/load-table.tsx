@@ -1,5 +1,4 @@
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatBytes, formatInteger } from '#broker/data'
 import type { BrokerLoad } from '#contract/kafka/balancer'
 import { formatBrokerSize } from '#logic/changes/reassignment'
 import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'

@@ -1,4 +1,4 @@
-import { MIB } from '#broker/base/units'
+import { MIB } from '#broker/base'
 import { MAX_WAVE_REPLICAS, type Pace } from '#contract/kafka/balancer'
 import { NumberField } from '../../../ui/fields/number-field.tsx'
 

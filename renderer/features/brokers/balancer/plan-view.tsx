@@ -1,8 +1,6 @@
 import { keepPreviousData, skipToken, useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatBytes, formatDuration, formatInteger, plural } from '#broker/data'
 import { listMessages } from '#contract/caveat'
 import type { BalancePlan, BalanceRequest } from '#contract/kafka/balancer'
 import {

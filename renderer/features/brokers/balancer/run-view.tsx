@@ -1,7 +1,5 @@
 import { useState } from 'react'
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatBytes, formatDuration, formatInteger, plural } from '#broker/data'
 import type { AppClient } from '#contract'
 import { type BalanceRun, FORCE_CANCEL_EFFECT } from '#contract/kafka/balancer'
 import { useAction } from '../../../bridge/actions/use-action.ts'

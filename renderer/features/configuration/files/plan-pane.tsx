@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { listMessages } from '#contract/caveat'
 import { listChoices } from '#contract/errors'
 import { MAX_CHANGES } from '#contract/kafka/changes'

@@ -13,7 +13,7 @@ import {
   Table2,
   TextSearch,
 } from 'lucide-react'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { matchesFilter } from '#broker/data'
 import { shortClassName } from '../connector-state.tsx'
 
 /** In the order of the catalogue. A pattern matches the start of the last part of a class name. */

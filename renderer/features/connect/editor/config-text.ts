@@ -1,7 +1,7 @@
 /** Converts between a config and the JSON text in the editor. */
 
 import { stringify } from 'yaml'
-import { parseJsonNode } from '#broker/data/json/json-node'
+import { parseJsonNode } from '#broker/data'
 import type { ConnectorConfig } from '#contract/kafka/connect'
 import { formatShellCommand } from '#logic/shell/shell-command'
 

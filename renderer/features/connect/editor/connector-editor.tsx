@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { type Connector } from '#contract/kafka/connect'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { ADD_PLUGIN_PHRASES } from '#broker/model/fixed-phrases'
+import { ADD_PLUGIN_PHRASES } from '#broker/model'
 import { suggestPlugin } from '#logic/connect/tested-plugins'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { StateDot } from '../../../ui/badge.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'

@@ -1,5 +1,5 @@
 import { Ellipsis, Pencil } from 'lucide-react'
-import { TRANSFORM_LABEL } from '#broker/model/fixed-phrases'
+import { TRANSFORM_LABEL } from '#broker/model'
 import { type PreviewStep } from '#contract/kafka/connect'
 import { readInteger } from '#logic/records/hex-text'
 import type { TextRecord } from '../../../domain/records/view/list-changes.ts'

@@ -1,4 +1,4 @@
-import { isSecretSetting } from '#broker/data/text/config-secrets'
+import { isSecretSetting } from '#broker/data'
 import { listMessages } from '#contract/caveat'
 import { type ConnectorSetting } from '#contract/kafka/connect'
 import { CONNECTOR_MASK } from '#logic/connect/connector-secrets'

@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import { FILE_CHUNK_BYTES } from '#contract/kafka/sql'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'

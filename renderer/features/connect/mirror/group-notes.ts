@@ -1,5 +1,5 @@
 /** What a mirror's page says about the groups that its table does not list. */
-import { formatNames } from '#broker/data/text/format-names'
+import { formatNames } from '#broker/data'
 import type { MirrorStatus } from '#contract/kafka/mirror'
 
 const MAX_NAMED_GROUPS = 5

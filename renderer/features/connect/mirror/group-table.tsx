@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { GroupPosition, Mirror, MirrorStatus } from '#contract/kafka/mirror'
 import { MissingValue, OffsetText, Timestamp } from '../../../domain/values/values.tsx'
 import { routes } from '../../../navigation/routes.ts'

@@ -1,6 +1,6 @@
 import { Ellipsis, Pause, Play } from 'lucide-react'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { ClusterChange } from '#contract/kafka/changes'
 import { MAX_STOP_SECONDS, type Mirror, type MirrorAddress } from '#contract/kafka/mirror'
 import { isLocalId } from '#contract/values'

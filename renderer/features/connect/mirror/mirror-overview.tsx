@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { formatRate } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration, formatRate } from '#broker/data'
 import type { ServerFinding } from '#contract/kafka/connect'
 import type { Mirror, MirrorAddress, MirrorStatus } from '#contract/kafka/mirror'
 import { findStoppedSide } from '#logic/health/workload-problems'

@@ -1,7 +1,7 @@
 /** The small parts that the pages of a mirror share. */
 import { ArrowRight, ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Mirror, MirrorSide } from '#contract/kafka/mirror'
 import type { ConnectionId } from '#contract/values'
 import { describeMissingRoles } from '#logic/health/mirror-problems'

@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Mirror } from '#contract/kafka/mirror'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'

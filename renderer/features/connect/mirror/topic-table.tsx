@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import { exactFigure, type Figure, maxFigures, reaches, sumKnown, unknownFigure } from '#contract/figure'
 import type { Mirror, MirrorStatus, PartitionLag } from '#contract/kafka/mirror'
 import { UNKNOWN_LAG_REASON } from '#logic/health/lag'

@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { Difference, Mirror, Verification } from '#contract/kafka/mirror'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'

@@ -1,7 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { formatBytes, formatRateNumber } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatBytes, formatDuration, formatRateNumber, plural } from '#broker/data'
 import { formatFigure, numberOf } from '#contract/figure'
 import { type Connector, type ConnectorHistory } from '#contract/kafka/connect'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'

@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { HOUR_MS } from '#broker/base/units'
+import { HOUR_MS } from '#broker/base'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectCluster } from '../connect-cluster.ts'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { PartitionId } from '#broker/base/partition-key'
+import type { PartitionId } from '#broker/base'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { nowMs } from '../../../lib/now.ts'
 import { Button } from '../../../ui/button.tsx'

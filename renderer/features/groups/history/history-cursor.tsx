@@ -1,5 +1,5 @@
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, type PointerEvent, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import type { GroupHistoryPoint } from '#contract/kafka/history'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { formatTimeOfDay } from '../../../lib/format-time.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatCompact } from '#broker/data/text/format-number'
+import { formatCompact } from '#broker/data'
 import type { TimeRange } from '../../../ui/charts/time-series.ts'
 import { PLOT_HEIGHT, PLOT_WIDTH } from './history-lines.ts'
 

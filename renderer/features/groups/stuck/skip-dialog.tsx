@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { GroupDetail } from '#contract/kafka/groups'
 import type { OffsetsResult } from '#contract/kafka/offsets'
 import type { WaitingRecord } from '#contract/kafka/recovery'

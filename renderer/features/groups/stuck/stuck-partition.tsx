@@ -1,7 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatDuration, formatInteger, plural } from '#broker/data'
 import { formatFigure } from '#contract/figure'
 import { MAX_WAITING_RECORDS, WAITING_PAGE_RECORDS } from '#contract/kafka/recovery'
 import { countLogOffsets } from '#logic/health/lag'

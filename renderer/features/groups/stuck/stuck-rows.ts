@@ -1,5 +1,5 @@
 /** Chooses and orders the partitions whose records the tab shows. */
-import { partitionKey } from '#broker/base/partition-key'
+import { partitionKey } from '#broker/base'
 import type { AppReader } from '#contract'
 import type { GroupDetail, GroupPartition } from '#contract/kafka/groups'
 import type { PartitionVerdict, VerdictCause } from '#contract/types/verdict'

@@ -2,8 +2,8 @@
 
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
-import { DAY_MS } from '#broker/base/units'
-import { plural } from '#broker/data/text/format-number'
+import { DAY_MS, partitionKey } from '#broker/base'
+import { plural } from '#broker/data'
 import { explainCaveats } from '#contract/caveat'
 import type { GroupDetail } from '#contract/kafka/groups'
 import { describeLagParts } from '#logic/health/lag'
@@ -28,7 +28,6 @@ import { StuckList } from './stuck-list.tsx'
 import { hasMovedOn, holdRows, listStuckRows, type StuckRow } from './stuck-rows.ts'
 import { describeMembers, describeVerdict } from './stuck-text.ts'
 import './stuck.css'
-import { partitionKey } from '#broker/base/partition-key'
 import { Notice } from '../../../ui/notice.tsx'
 
 const REFRESH_INTERVAL_MS = 10_000

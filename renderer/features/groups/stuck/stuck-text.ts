@@ -1,7 +1,7 @@
 /** The sentences of "Why stuck?". They say what is known, and never which record is the cause. */
 
-import { HOUR_MS } from '#broker/base/units'
-import { plural } from '#broker/data/text/format-number'
+import { HOUR_MS } from '#broker/base'
+import { plural } from '#broker/data'
 import type { MemberSpan } from '#contract/kafka/history'
 import { isMarked, type WaitingRecord } from '#contract/kafka/recovery'
 import type { GroupVerdict, VerdictKind } from '#contract/types/verdict'

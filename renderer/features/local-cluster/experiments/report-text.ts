@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Fault, Load, RunResult } from '#contract/kafka/experiments'
 
 export const FAULT_LABELS: Readonly<Record<Fault, string>> = {

@@ -1,4 +1,4 @@
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { type ExperimentReport, type RunResult, TIMELINE_STEP_MS } from '#contract/kafka/experiments'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Figure, Figures } from '../../../ui/figure.tsx'

@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { isInternalTopic, type Lane, type LaneSpan } from './failure.ts'
 
 /**

@@ -1,6 +1,5 @@
 import type { CSSProperties } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import type { Traffic } from '#contract/kafka/local-cluster'
 import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'
 import { cx } from '../../../lib/cx.ts'

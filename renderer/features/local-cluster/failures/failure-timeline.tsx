@@ -1,6 +1,6 @@
 import { ArrowRight, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { BrokerChip } from '../../../domain/cluster/broker-chip.tsx'
 import { cx } from '../../../lib/cx.ts'

@@ -1,6 +1,5 @@
 import { useMemo, useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import type { LocalNode } from '#contract/kafka/local-cluster'
 import type { ClusterMap } from '#contract/types/cluster-map'
 import { nodeName } from '../../../domain/local-cluster/node-name.ts'

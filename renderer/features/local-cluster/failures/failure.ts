@@ -3,8 +3,7 @@
  * that failure.
  */
 
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import type { ClusterEvent, ClusterMap } from '#contract/types/cluster-map'
 
 /** After the last failed node has recovered, events still count as part of the failure for this long. */

@@ -1,4 +1,4 @@
-import { formatRate } from '#broker/data/text/format-bytes'
+import { formatRate } from '#broker/data'
 import type { Traffic } from '#contract/kafka/local-cluster'
 import { averageRate } from '../traffic-text.ts'
 import { BASELINE_DURATION_MS } from '../use-traffic.ts'

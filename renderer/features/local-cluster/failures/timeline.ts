@@ -1,6 +1,6 @@
 /** Builds the timeline of a broker failure. Simultaneous cluster events are grouped into one entry. */
 
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { ClusterEvent, ClusterEventDetail } from '#contract/types/cluster-map'
 import { describeEvent } from '../../../domain/cluster/event-text.ts'
 import type { StateTone } from '../../../ui/badge.tsx'

@@ -1,6 +1,6 @@
 /** Lists the newest records that have the same key as the selected record, and shows what changed in each one. */
 import { useEffect, useRef, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { RecordDetail, RecordPreview } from '#contract/kafka/messages'
 import type { FieldChange } from '../../../domain/records/view/list-changes.ts'
 import { readKeyText } from '../../../domain/records/view/record-texts.ts'

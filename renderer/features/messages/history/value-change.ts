@@ -1,7 +1,6 @@
 /** Finds the differences between two records with the same key. */
 
-import { findJsonRoot } from '#broker/data/paths/json-outline'
-import { findWrappedPath, listChildren, openEnvelope } from '#broker/data/paths/wrappers'
+import { findJsonRoot, findWrappedPath, listChildren, openEnvelope } from '#broker/data'
 import type { PayloadPreview } from '#contract/kafka/messages'
 import { type Cell, readFieldCell } from '#logic/records/cells'
 import { rankFields } from '../../../domain/records/table/rank-fields.ts'

@@ -1,8 +1,6 @@
 /** Reads a Debezium change event as the columns of a row. Values stay JSON text, so that no number is rounded. */
 
-import { ValueView } from '#broker/data/paths/value-view'
-import { openEnvelope, readOperation } from '#broker/data/paths/wrappers'
-import { isUnavailableJson } from '#broker/data/text/unavailable-value'
+import { isUnavailableJson, openEnvelope, readOperation, ValueView } from '#broker/data'
 
 /** A larger value is not analysed, and further columns are not listed. */
 const MAX_TEXT_CHARACTERS = 1_000_000

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { ChevronDown, GitCompareArrows } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import type { RecordDetail, RecordPreview } from '#contract/kafka/messages'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'

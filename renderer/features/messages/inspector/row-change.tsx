@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { Payload } from '#contract/kafka/messages'
 import { showLetters } from '../../../domain/records/json-tree.tsx'
 import { MarkedText, NO_MARKS } from '../../../domain/records/view/marked-text.tsx'

@@ -1,6 +1,6 @@
 /** The draft: the record that the user is editing in the Produce panel. */
 
-import { findEnvelope, openEnvelope } from '#broker/data/paths/wrappers'
+import { findEnvelope, openEnvelope } from '#broker/data'
 import type { Payload, RecordDetail } from '#contract/kafka/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/kafka/producing'
 import type { DirectSchema } from '#contract/types/direct-schema'

@@ -1,6 +1,6 @@
 /** Says where the value in the editor differs from the copied one. */
 
-import type { JsonEdit } from '#broker/data/json/keep-layout'
+import type { JsonEdit } from '#broker/data'
 import type { CodeEditorProps } from '../../../ui/code-editor/code-editor-props.ts'
 import { indentForEditor, isEdited, type PayloadDraft } from './draft.ts'
 import { looksLikeJson } from './json-problem.ts'

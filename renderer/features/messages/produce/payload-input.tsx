@@ -1,6 +1,6 @@
 import { Upload } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { readBase64 } from '../../../lib/read-base64.ts'
 import { Button } from '../../../ui/button.tsx'

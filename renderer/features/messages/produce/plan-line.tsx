@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { MASK } from '#broker/data/text/mask'
+import { MASK } from '#broker/data'
 import type { Caveat } from '#contract/caveat'
 import type { PayloadInput } from '#contract/kafka/producing'
 import { LinkButton } from '../../../ui/button.tsx'

@@ -3,7 +3,7 @@
  * key, value and headers.
  */
 
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import type { PayloadInput, ProduceInput } from '#contract/kafka/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#logic/producing/template'

@@ -1,5 +1,5 @@
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import type { Choice } from '#contract/errors'
 import { AppError } from '#contract/errors'
 import { Compression, type ProducedRecord } from '#contract/kafka/producing'

@@ -1,4 +1,4 @@
-import { formatBytes } from '#broker/data/text/format-bytes'
+import { formatBytes } from '#broker/data'
 import type { PayloadInput } from '#contract/kafka/producing'
 import { PayloadText } from '../../../domain/records/payload-text.tsx'
 import { Bytes } from '../../../domain/values/values.tsx'

@@ -1,4 +1,4 @@
-import { type JsonEdit, keepLayout } from '#broker/data/json/keep-layout'
+import { type JsonEdit, keepLayout } from '#broker/data'
 import { parseTemplate } from '#logic/producing/template'
 import { canIndentXml, unindentXml } from '#logic/records/xml-text'
 import { BYTE_ORDER_MARK, looksLikeJson, replaceTemplates, withoutMark } from './json-problem.ts'

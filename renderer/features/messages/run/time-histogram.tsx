@@ -3,7 +3,7 @@
  * can select a narrower time range with the mouse or the arrow keys.
  */
 import { type KeyboardEvent, memo, type PointerEvent, useMemo, useRef, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { formatDateTime, type TimeZone } from '../../../lib/format-time.ts'
 import { timeTicks } from '../../../ui/charts/axis.ts'

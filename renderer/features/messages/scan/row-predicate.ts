@@ -3,7 +3,7 @@
  * can be unknown.
  */
 
-import { findEnvelope } from '#broker/data/paths/wrappers'
+import { findEnvelope } from '#broker/data'
 import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
 import type { FilterTarget, RecordFilter } from '#contract/types/record-filter'
 import { compileFieldPredicate, mayMeanValueField } from '#logic/filter/field-path'

@@ -1,7 +1,6 @@
 /** Formats the status messages of a scan: the result count, and the partitions and batches that could not be read. */
 
-import { formatNames } from '#broker/data/text/format-names'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, formatNames, plural } from '#broker/data'
 import { exactFigure, type Figure, withDoubt } from '#contract/figure'
 import type { PartitionProgress } from '#contract/kafka/messages'
 import { formatPartitions } from '#logic/records/partition-text'

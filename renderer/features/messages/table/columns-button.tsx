@@ -1,6 +1,5 @@
 import { useMemo, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
-import { matchesFilter } from '#broker/data/text/list-filter'
+import { formatInteger, matchesFilter } from '#broker/data'
 import { DEFAULT_RECORD_LAYOUT } from '#contract/app/views'
 import { pathText } from '#logic/filter/condition'
 import { fieldColumnId, pathOfColumn } from '#logic/records/cells'

@@ -1,8 +1,5 @@
 /** What the loaded records show about the values at a path, so that its SQL can treat a list as a list. */
-import { removeByteMarks } from '#broker/data/paths/byte-marks'
-import { ANY_CHILD, isIndex, ValueView } from '#broker/data/paths/value-view'
-import { parseEpoch } from '#broker/data/time/record-time'
-import { isTimeArray } from '#broker/data/time/time-forms'
+import { ANY_CHILD, isIndex, isTimeArray, parseEpoch, removeByteMarks, ValueView } from '#broker/data'
 import type { PayloadPreview } from '#contract/kafka/messages'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
 import { parseInstant } from '#logic/records/sort-records'

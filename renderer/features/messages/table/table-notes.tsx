@@ -1,5 +1,4 @@
-import { formatNames } from '#broker/data/text/format-names'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger, formatNames } from '#broker/data'
 import { isFiltered, MAX_FIELD_COLUMNS } from '#contract/app/views'
 import { columnName } from '#logic/records/cells'
 import { looksLikeXml } from '#logic/records/xml-text'

@@ -1,12 +1,17 @@
 /** Counts the values of a column in the loaded records. Each count comes with the conditions that find those records. */
 
-import { removeByteMarks } from '#broker/data/paths/byte-marks'
-import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/data/paths/json-outline'
-import { ValueView } from '#broker/data/paths/value-view'
-import { openEnvelope } from '#broker/data/paths/wrappers'
-import { MASK } from '#broker/data/text/mask'
-import { parseRecordDuration, SECONDS_PATTERN } from '#broker/data/time/parse-duration'
-import { parseRecordTime } from '#broker/data/time/record-time'
+import {
+  findJsonRoot,
+  listJsonChildren,
+  MASK,
+  openEnvelope,
+  parseRecordDuration,
+  parseRecordTime,
+  readJsonScalar,
+  removeByteMarks,
+  SECONDS_PATTERN,
+  ValueView,
+} from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { Comparison, Condition } from '#contract/types/condition'
 import type { FilterTarget } from '#contract/types/record-filter'

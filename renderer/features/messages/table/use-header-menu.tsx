@@ -10,7 +10,7 @@ import {
   Terminal,
   X,
 } from 'lucide-react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import { MAX_CONDITIONS } from '#contract/app/views'
 import { compileCellReader, pathOfColumn } from '#logic/records/cells'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'

@@ -1,8 +1,6 @@
 /** Writes the SQL that applies the filter, the range and a sort or a count to the whole topic. */
 
-import { ANY_CHILD, isIndex } from '#broker/data/paths/value-view'
-import { findEnvelope } from '#broker/data/paths/wrappers'
-import { parseDurationValue, SECONDS_PATTERN } from '#broker/data/time/parse-duration'
+import { ANY_CHILD, findEnvelope, isIndex, parseDurationValue, SECONDS_PATTERN } from '#broker/data'
 import type { RecordSort } from '#contract/app/views'
 import type { PayloadPreview, ScanInput } from '#contract/kafka/messages'
 import type { RecordFilter } from '#contract/types/record-filter'

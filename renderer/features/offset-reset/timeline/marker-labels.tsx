@@ -1,4 +1,4 @@
-import { formatDuration } from '#broker/data/text/format-duration'
+import { formatDuration } from '#broker/data'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { cx } from '../../../lib/cx.ts'
 import { formatDate, formatTimeOfDay } from '../../../lib/format-time.ts'

@@ -1,4 +1,4 @@
-import type { PartitionId } from '#broker/base/partition-key'
+import type { PartitionId } from '#broker/base'
 import type { PlannedOffset } from '#contract/kafka/offsets'
 import { partitionKey, type ResetDraft } from '../draft.ts'
 import { offsetAt, type PartitionTimeline, timeAtOffset } from './partition-timeline.ts'

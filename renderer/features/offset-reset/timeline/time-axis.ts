@@ -1,6 +1,6 @@
 /** The time axis that all partition timelines on the offset reset page share. */
 import { z } from 'zod'
-import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
+import { HOUR_MS, MINUTE_MS } from '#broker/base'
 
 export interface TimeWindow {
   readonly fromMs: number

@@ -5,7 +5,7 @@
 import { useElementSize, useMergedRef } from '@mantine/hooks'
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual'
 import { type RefObject, useMemo, useRef } from 'react'
-import type { PartitionId } from '#broker/base/partition-key'
+import type { PartitionId } from '#broker/base'
 import type { PlannedOffset } from '#contract/kafka/offsets'
 import { partitionKey, type ResetDraft } from '../draft.ts'
 import { getRowKey, type PartitionRow, type PlanRow } from '../plan-rows.ts'

@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { isZero } from '#contract/figure'
 import { FigureValue } from '../../../domain/values/figure-value.tsx'
 import { RowCheckbox } from '../../../ui/data-table/row-checkbox.tsx'

@@ -1,7 +1,6 @@
 /** Pointer and keyboard handlers that move the offset markers on the offset reset page. */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useMemo, useRef } from 'react'
-import type { PartitionId } from '#broker/base/partition-key'
-import { MINUTE_MS } from '#broker/base/units'
+import { MINUTE_MS, type PartitionId } from '#broker/base'
 import type { PlannedOffset } from '#contract/kafka/offsets'
 import { partitionKey, type ResetDraft, selectPartitions, setManualOffset } from '../draft.ts'
 import { offsetAt } from './partition-timeline.ts'

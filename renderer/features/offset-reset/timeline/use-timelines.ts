@@ -2,7 +2,7 @@
 
 import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { PartitionId } from '#broker/base/partition-key'
+import type { PartitionId } from '#broker/base'
 import type { PlannedOffset } from '#contract/kafka/offsets'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'

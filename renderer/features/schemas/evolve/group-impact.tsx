@@ -1,4 +1,4 @@
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import type { LaggingGroup } from '#contract/kafka/schemas'
 import { GroupLink } from '../../../domain/topics/topic-link.tsx'
 import { cx } from '../../../lib/cx.ts'

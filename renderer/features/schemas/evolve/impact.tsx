@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { DraftImpact } from '#contract/kafka/schemas'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useStream } from '../../../bridge/use-stream.ts'

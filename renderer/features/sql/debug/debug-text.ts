@@ -1,7 +1,6 @@
 /** The sentences of the query page and the dry run. */
 
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatDuration, formatInteger, plural } from '#broker/data'
 import type { Drop, Field, JoinMiss } from '#contract/kafka/stream-debug'
 import type { DropType, OpenWindows, Stage } from '#contract/types/query-stages'
 

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { FlaskConical, Terminal } from 'lucide-react'
 import { useLayoutEffect, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { approximate } from '#contract/caveat'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'

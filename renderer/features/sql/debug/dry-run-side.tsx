@@ -1,4 +1,4 @@
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import type { RecordView, StateSubject } from '#contract/kafka/stream-debug'
 import type { Stage } from '#contract/types/query-stages'
 import { asText } from '../../../lib/local-store.ts'

@@ -1,7 +1,7 @@
 import { useHotkeys } from '@mantine/hooks'
 import { ChevronFirst, Play, SkipForward, StepBack, StepForward, X } from 'lucide-react'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { type InputStart, MAX_DRY_RUN_RECORDS } from '#contract/kafka/stream-debug'
 import { DropType } from '#contract/types/query-stages'
 import { parseStart } from '#logic/records/range'

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { DryRunItem } from '#contract/kafka/stream-debug'
 import { KeyText } from '../../../domain/records/payload-text.tsx'
 import { Timestamp } from '../../../domain/values/values.tsx'

@@ -1,6 +1,5 @@
 import { ArrowRight, Check, Circle } from 'lucide-react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatDuration, formatInteger } from '#broker/data'
 import type { StageTrace } from '#contract/kafka/stream-debug'
 import type { Stage } from '#contract/types/query-stages'
 import { PlainTable } from '../../../ui/plain-table.tsx'

@@ -1,5 +1,4 @@
-import { formatBytes } from '#broker/data/text/format-bytes'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatBytes, formatInteger, plural } from '#broker/data'
 import type { QueryReport } from '#contract/kafka/stream-debug'
 import { useGroupLags } from '../../../domain/groups/use-group-lags.ts'
 import { GroupLink, TopicLink } from '../../../domain/topics/topic-link.tsx'

@@ -1,7 +1,7 @@
 import { useCallbackRef } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
-import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
+import { quoteName } from '#broker/ecosystem/ksql/language/index'
 import { listMessages } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import type { QueryReport } from '#contract/kafka/stream-debug'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
-import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
+import { formatInteger, plural } from '#broker/data'
+import { quoteName } from '#broker/ecosystem/ksql/language/index'
 import { AppError } from '#contract/errors'
 import type { DryRunSummary, RecordView } from '#contract/kafka/stream-debug'
 import { useAction } from '../../../bridge/actions/use-action.ts'

@@ -1,6 +1,5 @@
 import { ArrowRightFromLine, Filter, Merge, Rows3, Shuffle, Sigma, Split } from 'lucide-react'
-import { formatBytes, formatRateNumber } from '#broker/data/text/format-bytes'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatBytes, formatInteger, formatRateNumber } from '#broker/data'
 import type { Stage } from '#contract/types/query-stages'
 import { StateDot } from '../../../ui/badge.tsx'
 import { GraphArrow, GraphNode } from '../../../ui/graph.tsx'

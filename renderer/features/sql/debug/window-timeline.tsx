@@ -1,6 +1,5 @@
 import { useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { readDuration } from '#broker/data/text/read-amount'
+import { formatDuration, readDuration } from '#broker/data'
 import type { StageTrace } from '#contract/kafka/stream-debug'
 import type { OpenWindows } from '#contract/types/query-stages'
 import { parseTime } from '#logic/filter/parse-time'

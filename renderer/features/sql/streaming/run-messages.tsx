@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
+import { quoteName } from '#broker/ecosystem/ksql/language/index'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

@@ -1,5 +1,5 @@
 import { memo, useMemo, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { KsqlRecordError } from '#contract/kafka/ksql'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

@@ -1,8 +1,11 @@
 import { useCallbackRef, useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
-import { describeStreamingWord, suggestStreaming } from '#broker/ecosystem/ksql/language/completion'
-import { splitStatements } from '#broker/ecosystem/ksql/language/tokens'
+import {
+  describeStreamingWord,
+  splitStatements,
+  suggestStreaming,
+} from '#broker/ecosystem/ksql/language/index'
 import type { KsqlSource, RemoteEngine } from '#contract/kafka/ksql'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'

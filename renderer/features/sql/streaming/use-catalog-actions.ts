@@ -1,6 +1,6 @@
 /** What the user can do with a stream, a table or a persistent query. */
 
-import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
+import { quoteName } from '#broker/ecosystem/ksql/language/index'
 import { AppError } from '#contract/errors'
 import type { KsqlQuery, KsqlSource, RemoteEngine } from '#contract/kafka/ksql'
 import { useAction } from '../../../bridge/actions/use-action.ts'

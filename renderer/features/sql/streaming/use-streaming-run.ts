@@ -2,7 +2,7 @@
 
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import type { AppReader } from '#contract'
 import type { KsqlEvent, KsqlProblem, KsqlStep, RemoteEngine } from '#contract/kafka/ksql'
 import { joinChanges } from '#logic/sql/ksql-steps'

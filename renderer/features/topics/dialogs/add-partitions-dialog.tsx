@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { NumberField } from '../../../ui/fields/number-field.tsx'
 

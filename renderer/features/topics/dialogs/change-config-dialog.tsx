@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { MAX_CHANGES } from '#contract/kafka/changes'
 import { readConfigValue } from '#logic/changes/config-units'
 import { useAction } from '../../../bridge/actions/use-action.ts'

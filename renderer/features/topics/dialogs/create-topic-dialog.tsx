@@ -1,4 +1,4 @@
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'

@@ -1,5 +1,4 @@
-import { formatDuration } from '#broker/data/text/format-duration'
-import { plural } from '#broker/data/text/format-number'
+import { formatDuration, plural } from '#broker/data'
 import { readConfigValue, toRawConfigValue } from '#logic/changes/config-units'
 import { checkTopicName } from '#logic/changes/topic-name'
 import { commandConfigArgs, formatShellCommand } from '#logic/shell/shell-command'

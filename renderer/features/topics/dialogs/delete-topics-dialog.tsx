@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { plural } from '#broker/data/text/format-number'
+import { plural } from '#broker/data'
 import { toStagedChange } from '#logic/changes/change-batches'
 import { StageButton } from '../../../domain/changes/stage-button.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'

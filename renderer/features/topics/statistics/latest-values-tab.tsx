@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { formatInteger, plural } from '#broker/data/text/format-number'
+import { formatInteger, plural } from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { TopicDetail } from '#contract/kafka/topics'
 import { formatRowAsJson } from '#logic/sql/sql-text'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatInteger, formatPercent } from '#broker/data/text/format-number'
+import { formatInteger, formatPercent } from '#broker/data'
 import type { TopicDetail } from '#contract/kafka/topics'
 import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#logic/sql/topic-statistics'
 import { Bytes, Count } from '../../../domain/values/values.tsx'

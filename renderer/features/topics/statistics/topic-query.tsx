@@ -3,7 +3,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { RefreshCw } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatInteger } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
 import {

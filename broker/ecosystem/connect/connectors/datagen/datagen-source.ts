@@ -1,16 +1,14 @@
 /** DatagenConnector: made-up records for a first pipeline. A record depends only on its task and number, and the time. */
 import fs from 'node:fs'
-import { delay } from '../../../../base/clock.ts'
-import { describeError } from '../../../../base/logger.ts'
-import { SeededRandom } from '../../../../base/random.ts'
-import { formatJavaText } from '../../../../data/serde/model/java-text.ts'
+import { delay, describeError, SeededRandom } from '../../../../base/index.ts'
 import {
   type Data,
   findField,
+  formatJavaText,
   STRING_SCHEMA,
   Struct,
   type Value,
-} from '../../../../data/serde/model/schema.ts'
+} from '../../../../data/serde/index.ts'
 import { ConfigError } from '../../errors.ts'
 import type { OffsetFields, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { type Settings } from '../../settings.ts'

@@ -1,7 +1,12 @@
 /** The quickstarts with fields of Loupe's own. Connectors that have written these go on with them, so they must not change. */
 
-import { LOGICAL_NAMES, type Schema, STRING_SCHEMA, type Value } from '../../../../data/serde/model/schema.ts'
-import { Decimal } from '../../../../data/serde/values/decimal.ts'
+import {
+  Decimal,
+  LOGICAL_NAMES,
+  type Schema,
+  STRING_SCHEMA,
+  type Value,
+} from '../../../../data/serde/index.ts'
 import type { DataSet, Draw } from './schema-data-set.ts'
 
 type Column = readonly [Schema, (draw: Draw) => Value]

@@ -1,22 +1,22 @@
 /** Makes up records for an Avro schema, following the `arg.properties` of its types. */
 
 import { z } from 'zod'
-import { parseJsonNode } from '../../../../data/json/json-node.ts'
-import { parseAvroSchema } from '../../../../data/serde/avro/avro-codec.ts'
-import { type AvroType } from '../../../../data/serde/avro/avro-type.ts'
-import { stringifyExactly } from '../../../../data/serde/json-text/exact-json.ts'
-import { compileAvroSchema } from '../../../../data/serde/model/avro-reader.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { readJsonValue } from '../../../../data/serde/model/read-json.ts'
+import { parseJsonNode } from '../../../../data/index.ts'
 import {
+  type AvroType,
+  compileAvroSchema,
+  DataError,
+  Decimal,
   LOGICAL_NAMES,
+  parseAvroSchema,
+  readJsonValue,
   type Schema,
   STRING_SCHEMA,
   Struct,
   type StructSchema,
+  stringifyExactly,
   type Value,
-} from '../../../../data/serde/model/schema.ts'
-import { Decimal } from '../../../../data/serde/values/decimal.ts'
+} from '../../../../data/serde/index.ts'
 import { UnsupportedError } from '../../errors.ts'
 import { compileTextPattern } from './text-from-pattern.ts'
 

@@ -1,6 +1,6 @@
 /** Makes up texts that match a regular expression with classes, groups, alternatives and repetition. */
 
-import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { DataError } from '../../../../data/serde/index.ts'
 import { UnsupportedError } from '../../errors.ts'
 
 type Generate = (below: (limit: number) => number) => string

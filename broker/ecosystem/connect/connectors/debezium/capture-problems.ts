@@ -1,7 +1,6 @@
 /** Decides what happens when change capture cannot deliver something right: the task fails, or warns by name. */
 
-import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
-import type { Value } from '../../../../data/serde/model/schema.ts'
+import { ConnectError, DataError, type Value } from '../../../../data/serde/index.ts'
 import { describeCause } from '../../errors.ts'
 import type { SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

@@ -1,11 +1,12 @@
 /** Builds Debezium's records: change events, tombstones, transaction boundaries and heartbeats. */
 import { randomUUID } from 'node:crypto'
-import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import type { Clock } from '../../../../base/clock.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { BoundedCache, type Clock } from '../../../../base/index.ts'
 import {
+  ConnectError,
   type Data,
+  Decimal,
   type Field,
+  isPlaceholder,
   LOGICAL_NAMES,
   NULL_DATA,
   type Schema,
@@ -13,10 +14,8 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../data/serde/model/schema.ts'
-import { isPlaceholder } from '../../../../data/serde/model/unavailable-values.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
-import { Decimal } from '../../../../data/serde/values/decimal.ts'
+  writeReadableJson,
+} from '../../../../data/serde/index.ts'
 import { JAVA_DIFFERENCES, replacesNullOnJava } from '../../checks/java-differences.ts'
 import type { ConnectRecord, Header, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

@@ -1,7 +1,7 @@
 /** Debezium's masks, hashes and truncation of columns. */
 import { createHash, getHashes } from 'node:crypto'
-import { assert } from '../../../../base/assert.ts'
-import type { Schema, Value } from '../../../../data/serde/model/schema.ts'
+import { assert } from '../../../../base/index.ts'
+import type { Schema, Value } from '../../../../data/serde/index.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { Settings } from '../../settings.ts'
 

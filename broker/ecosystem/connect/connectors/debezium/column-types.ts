@@ -1,14 +1,14 @@
 /** The column types that Debezium maps in the same way for all databases. */
-import { VARIABLE_DECIMAL_NAME } from '../../../../data/serde/model/connect-types.ts'
 import {
+  Decimal,
   LOGICAL_NAMES,
   type PrimitiveType,
   type Schema,
   Struct,
   type StructSchema,
+  VARIABLE_DECIMAL_NAME,
   type Value,
-} from '../../../../data/serde/model/schema.ts'
-import { Decimal } from '../../../../data/serde/values/decimal.ts'
+} from '../../../../data/serde/index.ts'
 import type { Settings } from '../../settings.ts'
 
 /** The schema of a column, and the function that reads the text of its values. */

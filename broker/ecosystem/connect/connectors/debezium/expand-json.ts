@@ -1,9 +1,14 @@
 /** Turns the JSON text of an outbox into data with a schema, which Avro and Protobuf need. */
-import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../data/json/json-node.ts'
-import { parseInteger, readJsonValue, readSchemalessJson } from '../../../../data/serde/model/read-json.ts'
-import type { Data, Schema } from '../../../../data/serde/model/schema.ts'
-import { fitsDouble } from '../../../../data/serde/values/decimal.ts'
+import { BoundedCache } from '../../../../base/index.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../data/index.ts'
+import {
+  type Data,
+  fitsDouble,
+  parseInteger,
+  readJsonValue,
+  readSchemalessJson,
+  type Schema,
+} from '../../../../data/serde/index.ts'
 
 const MAX_CACHED_SCHEMAS = 1_000
 

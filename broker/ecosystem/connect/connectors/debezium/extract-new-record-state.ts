@@ -1,14 +1,14 @@
 /** Debezium's ExtractNewRecordState: replaces a change event with its row. */
 
-import { DataError } from '../../../../data/serde/model/data-error.ts'
 import {
   cacheBySchema,
   type Data,
+  DataError,
   NULL_DATA,
   OPTIONAL_STRING_SCHEMA,
   Struct,
   type StructSchema,
-} from '../../../../data/serde/model/schema.ts'
+} from '../../../../data/serde/index.ts'
 import type { TransformPlugin } from '../../plugin.ts'
 import { refused, type Settings } from '../../settings.ts'
 import {

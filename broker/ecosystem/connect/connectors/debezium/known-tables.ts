@@ -1,6 +1,6 @@
 /** Remembers the captured tables, and warns when rows appear, change or vanish without events. */
 
-import { BoundedCache } from '../../../../base/bounded-cache.ts'
+import { BoundedCache } from '../../../../base/index.ts'
 import type { Notes } from '../../plugin.ts'
 import { toSnapshotAdvice } from './snapshot-requests.ts'
 import { type Difference, findDifference, NOT_CAPTURED, type TableFacts } from './table-facts.ts'

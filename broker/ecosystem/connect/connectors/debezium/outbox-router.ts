@@ -1,15 +1,15 @@
 /** Debezium's outbox EventRouter: turns each inserted row of an outbox table into the message that it describes. */
 
-import { CONNECT_TIME_TYPES } from '../../../../data/serde/model/connect-types.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
 import {
+  CONNECT_TIME_TYPES,
   cacheBySchema,
   type Data,
+  DataError,
   NULL_DATA,
   type Schema,
   Struct,
   type StructSchema,
-} from '../../../../data/serde/model/schema.ts'
+} from '../../../../data/serde/index.ts'
 import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
 import { ConfigError } from '../../errors.ts'
 import type { TransformPlugin } from '../../plugin.ts'

@@ -1,8 +1,8 @@
 /** Debezium's signals, from rows of a table or from a topic. They request and cancel snapshots of tables. */
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
-import { fieldsOf } from '../../../../base/objects.ts'
-import type { CompactedTopicReader } from '../../../../client/library.ts'
+import { fieldsOf } from '../../../../base/index.ts'
+import type { CompactedTopicReader } from '../../../../client/index.ts'
 import type { SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { REQUEST_PREFIX } from './snapshot-requests.ts'

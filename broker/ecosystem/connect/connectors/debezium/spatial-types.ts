@@ -1,5 +1,5 @@
 /** Debezium's schemas for shapes and vectors. */
-import { type Schema, Struct } from '../../../../data/serde/model/schema.ts'
+import { type Schema, Struct } from '../../../../data/serde/index.ts'
 import { structOf } from './change-events.ts'
 
 const SRID: Schema = { type: 'int32', optional: true }

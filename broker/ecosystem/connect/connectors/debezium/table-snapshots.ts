@@ -8,9 +8,8 @@
  * Only one table is read at a time. Its progress is stored only after Kafka has acknowledged its rows, so a restart
  * repeats a chunk, and never skips one.
  */
-import { assert } from '../../../../base/assert.ts'
-import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import { assert, BoundedCache } from '../../../../base/index.ts'
+import { writeReadableJson } from '../../../../data/serde/index.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import type { ConnectRecord, Notes, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

@@ -1,7 +1,7 @@
 /** FileStreamSinkConnector: appends each value to a file, as one line. */
 import fs from 'node:fs/promises'
-import { describeError } from '../../../../base/logger.ts'
-import { formatJavaText } from '../../../../data/serde/model/java-text.ts'
+import { describeError } from '../../../../base/index.ts'
+import { formatJavaText } from '../../../../data/serde/index.ts'
 import { RetriableError } from '../../errors.ts'
 import type { SinkPlugin } from '../../plugin.ts'
 

@@ -1,9 +1,7 @@
 /** FileStreamSourceConnector: one record for each complete line of a file that can grow. */
 import fs from 'node:fs/promises'
-import { delay } from '../../../../base/clock.ts'
-import { MIB } from '../../../../base/units.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
-import { NULL_DATA, STRING_SCHEMA } from '../../../../data/serde/model/schema.ts'
+import { delay, MIB } from '../../../../base/index.ts'
+import { ConnectError, NULL_DATA, STRING_SCHEMA } from '../../../../data/serde/index.ts'
 import type { SourcePlugin } from '../../plugin.ts'
 
 const READ_BYTES = MIB / 4

@@ -1,10 +1,8 @@
 /** Turns records into the requests of Confluent's HTTP sink, as its documentation describes them. */
 
 import { z } from 'zod'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { formatJavaText } from '../../../../data/serde/model/java-text.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
-import { basicAuthorization } from '../../../../system/http/http-client.ts'
+import { DataError, formatJavaText, writeReadableJson } from '../../../../data/serde/index.ts'
+import { basicAuthorization } from '../../../../system/index.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import { type PluginContext, type SinkRecord } from '../../plugin.ts'
 import { type Settings } from '../../settings.ts'

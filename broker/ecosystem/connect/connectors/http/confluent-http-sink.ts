@@ -1,8 +1,7 @@
 /** Accepts the configs of Confluent's HTTP sink. */
 
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { type HttpResponse } from '../../../../system/http/http-client.ts'
-import { isTemporaryStatus } from '../../../../system/http/service-error.ts'
+import { DataError } from '../../../../data/serde/index.ts'
+import { type HttpResponse, isTemporaryStatus } from '../../../../system/index.ts'
 import { ConfigError, describeCause } from '../../errors.ts'
 import { type SinkContext, type SinkPlugin, type SinkTask } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'

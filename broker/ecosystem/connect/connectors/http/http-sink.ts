@@ -1,7 +1,6 @@
 /** Sends the values of records to a URL, in their order. */
 
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import { DataError, writeReadableJson } from '../../../../data/serde/index.ts'
 import { describeCause } from '../../errors.ts'
 import type { SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { HTTP_SETTINGS, openHttpServer, RECORD_STATUSES } from './http-settings.ts'

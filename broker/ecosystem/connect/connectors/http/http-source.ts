@@ -1,10 +1,8 @@
 /** Polls a URL for JSON, and writes each item as a record. */
 import { createHash } from 'node:crypto'
-import { delay } from '../../../../base/clock.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../data/json/json-node.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
-import { readSchemalessJson } from '../../../../data/serde/model/read-json.ts'
-import { NULL_DATA, STRING_SCHEMA } from '../../../../data/serde/model/schema.ts'
+import { delay } from '../../../../base/index.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../data/index.ts'
+import { ConnectError, NULL_DATA, readSchemalessJson, STRING_SCHEMA } from '../../../../data/serde/index.ts'
 import { ConfigError, describeCause } from '../../errors.ts'
 import type { SourcePlugin } from '../../plugin.ts'
 import { HTTP_SETTINGS, openHttpServer } from './http-settings.ts'

@@ -1,12 +1,15 @@
 /** Writes records to Elasticsearch or OpenSearch, as documents. */
 
-import { MIB } from '../../../../base/units.ts'
-import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
-import { formatJavaText } from '../../../../data/serde/model/java-text.ts'
-import { isMap, Struct } from '../../../../data/serde/model/schema.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
-import type { ServiceClient } from '../../../../system/http/service-client.ts'
-import { isTemporaryStatus } from '../../../../system/http/service-error.ts'
+import { MIB } from '../../../../base/index.ts'
+import {
+  ConnectError,
+  DataError,
+  formatJavaText,
+  isMap,
+  Struct,
+  writeReadableJson,
+} from '../../../../data/serde/index.ts'
+import { isTemporaryStatus, type ServiceClient } from '../../../../system/index.ts'
 import { ConfigError, describeCause, RetriableError } from '../../errors.ts'
 import type { PluginContext, SinkContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'

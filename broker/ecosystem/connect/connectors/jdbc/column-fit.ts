@@ -1,7 +1,5 @@
 /** Finds the values that a database would round, cut or reinterpret without an error, and the columns that hold them. */
-import { isArray } from '../../../../data/serde/model/schema.ts'
-import { shortestFloat } from '../../../../data/serde/shortest-float.ts'
-import { Decimal, shiftDecimal } from '../../../../data/serde/values/decimal.ts'
+import { Decimal, isArray, shiftDecimal, shortestFloat } from '../../../../data/serde/index.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
 import type { Cell } from './sink-rows.ts'
 import { type Target, toColumn, toSqlValue } from './sql-values.ts'

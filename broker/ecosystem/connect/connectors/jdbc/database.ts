@@ -1,5 +1,5 @@
 /** What the JDBC connectors need from a database. Values travel as text or bytes, so no driver can round them. */
-import type { PrimitiveType } from '../../../../data/serde/model/schema.ts'
+import type { PrimitiveType } from '../../../../data/serde/index.ts'
 
 /** A parameter, or a value of a result. Times are like `YYYY-MM-DD HH:MM:SS.ffffff`. */
 export type SqlValue = string | Buffer | null

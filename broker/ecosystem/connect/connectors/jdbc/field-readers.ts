@@ -1,12 +1,18 @@
 /** Converts the values of a database to Connect's data, for the JDBC source. */
 
-import { toInt64 } from '../../../../base/int64.ts'
-import { formatTime, parseLogicalTime } from '../../../../data/serde/avro/logical-time.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { parseInteger } from '../../../../data/serde/model/read-json.ts'
-import { LOGICAL_NAMES, type Schema, type Value } from '../../../../data/serde/model/schema.ts'
-import { Decimal, shiftDecimal } from '../../../../data/serde/values/decimal.ts'
-import type { TimeZone } from '../../../../data/serde/values/time-zone.ts'
+import { toInt64 } from '../../../../base/index.ts'
+import {
+  DataError,
+  Decimal,
+  formatTime,
+  LOGICAL_NAMES,
+  parseInteger,
+  parseLogicalTime,
+  type Schema,
+  shiftDecimal,
+  type TimeZone,
+  type Value,
+} from '../../../../data/serde/index.ts'
 import type { Column, ColumnKind } from './database.ts'
 import { DAY_NANOS, findJumpNanos, parseNanos, toInstantNanos, toLocalNanos } from './sql-times.ts'
 

@@ -1,8 +1,6 @@
 /** The three classes that are called JdbcSinkConnector. They differ in the names of their settings. */
 
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { Struct } from '../../../../data/serde/model/schema.ts'
-import { UTC } from '../../../../data/serde/values/time-zone.ts'
+import { DataError, Struct, UTC } from '../../../../data/serde/index.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { Finding, PluginContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
 import {

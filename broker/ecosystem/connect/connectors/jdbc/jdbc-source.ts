@@ -1,5 +1,5 @@
 /** JdbcSourceConnector: polls tables or a query for new and changed rows. */
-import { delay } from '../../../../base/clock.ts'
+import { delay } from '../../../../base/index.ts'
 import { ConfigError } from '../../errors.ts'
 import type { SourceContext, SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'

@@ -1,7 +1,7 @@
 /** Reads the URL of a PostgreSQL, MySQL or MariaDB server. A parameter is read, known to be harmless, or refused. */
 import { createPrivateKey } from 'node:crypto'
 import fs from 'node:fs'
-import { findTimeZone, type TimeZone } from '../../../../data/serde/values/time-zone.ts'
+import { findTimeZone, type TimeZone } from '../../../../data/serde/index.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

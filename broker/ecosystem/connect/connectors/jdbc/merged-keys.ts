@@ -2,7 +2,7 @@
  * Finds keys that differ in Kafka, but are one row in a table, because its collation ignores case, accents or spaces.
  * Such a collation is MySQL's default and harmless for most keys, so the sink checks the keys and not the collation.
  */
-import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { DataError } from '../../../../data/serde/index.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
 
 /** SQLite allows 500 parts in a compound query. */

@@ -1,6 +1,6 @@
 /** MySQL and MariaDB for the JDBC connectors. */
 import type { FieldPacket } from 'mysql2'
-import { fieldsOf } from '../../../../base/objects.ts'
+import { fieldsOf } from '../../../../base/index.ts'
 import { quotePath } from '../mysql/mysql-catalog.ts'
 import { connectToMysql, type MysqlAddress, type MysqlValue, quoteMysqlName } from '../mysql/mysql-client.ts'
 import type { SessionContext } from '../watch-answer.ts'

@@ -3,8 +3,7 @@
  * earlier one. A source prevents that in three steps: it notes the highest id or the current time, waits for the transactions
  * that are open at that moment, and reads only up to the noted value. Java does not wait.
  */
-import { delay } from '../../../../base/clock.ts'
-import { fieldsOf } from '../../../../base/objects.ts'
+import { delay, fieldsOf } from '../../../../base/index.ts'
 import { ConfigError } from '../../errors.ts'
 import type { SourceContext } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'

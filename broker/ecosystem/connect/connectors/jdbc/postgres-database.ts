@@ -1,8 +1,7 @@
 /** PostgreSQL for the JDBC connectors. */
 
-import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { fieldsOf } from '../../../../base/objects.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { BoundedCache, fieldsOf } from '../../../../base/index.ts'
+import { DataError } from '../../../../data/serde/index.ts'
 import { readPostgresType } from '../postgres/postgres-catalog.ts'
 import { connectToPostgres, type PostgresAddress, quoteIdentifier } from '../postgres/postgres-client.ts'
 import { parseBytea } from '../postgres/postgres-text.ts'

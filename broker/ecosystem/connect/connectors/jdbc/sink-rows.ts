@@ -1,18 +1,19 @@
 /** Turns the records of a JDBC sink into the changes of rows. */
 
-import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
 import {
+  ConnectError,
   type Data,
+  DataError,
   type Field,
   findField,
+  isPlaceholder,
   type Schema,
   STRING_SCHEMA,
   Struct,
+  type TimeZone,
   type Value,
-} from '../../../../data/serde/model/schema.ts'
-import { isPlaceholder } from '../../../../data/serde/model/unavailable-values.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
-import type { TimeZone } from '../../../../data/serde/values/time-zone.ts'
+  writeReadableJson,
+} from '../../../../data/serde/index.ts'
 import type { SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition } from '../../settings.ts'
 import { hasEnvelopeFields, isChangeRecord, type SchemaOutline } from '../debezium/change-records.ts'

@@ -1,5 +1,5 @@
 /** Finds the table of a JDBC sink, recognises the tables that a sink has created, and lets their keys contain NULL. */
-import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { DataError } from '../../../../data/serde/index.ts'
 import { type Column, type Database, quoteTable, type TableName } from './database.ts'
 import { formatKey, type KeyedRow } from './merged-keys.ts'
 

@@ -1,9 +1,8 @@
 /** Converts between nanoseconds and the times of SQL, for all years that PostgreSQL has. */
 
-import { DAY_MS } from '../../../../base/units.ts'
-import { parseLogicalTime } from '../../../../data/serde/avro/logical-time.ts'
-import { type TimeZone } from '../../../../data/serde/values/time-zone.ts'
-import { toInstantMs } from '../../../../data/time/zone-offset.ts'
+import { DAY_MS } from '../../../../base/index.ts'
+import { toInstantMs } from '../../../../data/index.ts'
+import { parseLogicalTime, type TimeZone } from '../../../../data/serde/index.ts'
 import { parseDateTime, splitDate } from '../postgres/postgres-text.ts'
 
 /** The length of a day. */

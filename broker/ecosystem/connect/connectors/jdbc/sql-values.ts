@@ -1,26 +1,25 @@
 /** Converts Connect's data to the values of a database, for the JDBC sink. The type of the column decides their form. */
 
-import { parseJsonNode } from '../../../../data/json/json-node.ts'
-import type { TimeType } from '../../../../data/serde/avro/logical-time.ts'
+import { parseJsonNode } from '../../../../data/index.ts'
 import {
   CONNECT_TIME_TYPES,
-  readDecimalParameters,
-  VARIABLE_DECIMAL_NAME,
-} from '../../../../data/serde/model/connect-types.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { readSchemalessJson } from '../../../../data/serde/model/read-json.ts'
-import {
+  DataError,
+  Decimal,
   isArray,
   isMap,
   LOGICAL_NAMES,
+  powerOfTen,
+  readDecimalParameters,
+  readSchemalessJson,
   type Schema,
   Struct,
+  shortestFloat,
+  type TimeType,
+  type TimeZone,
+  VARIABLE_DECIMAL_NAME,
   type Value,
-} from '../../../../data/serde/model/schema.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
-import { shortestFloat } from '../../../../data/serde/shortest-float.ts'
-import { Decimal, powerOfTen } from '../../../../data/serde/values/decimal.ts'
-import type { TimeZone } from '../../../../data/serde/values/time-zone.ts'
+  writeReadableJson,
+} from '../../../../data/serde/index.ts'
 import { describeCause } from '../../errors.ts'
 import { formatShape, withSrid } from '../postgres/postgres-shapes.ts'
 import type { Column, Database, SqlValue } from './database.ts'

@@ -1,8 +1,8 @@
 /** SQLite for the JDBC connectors, through Node's own module, which takes the same file locks as other programs. */
 import fs from 'node:fs'
 import type { SQLOutputValue } from 'node:sqlite'
-import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
+import { fieldsOf } from '../../../../base/index.ts'
+import { ConnectError, DataError } from '../../../../data/serde/index.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'

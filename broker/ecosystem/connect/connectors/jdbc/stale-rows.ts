@@ -3,7 +3,7 @@
  * these rows itself, because the new topic need not repeat them, and the table can be their only copy.
  */
 import { z } from 'zod'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import type { Notes } from '../../plugin.ts'
 import type { SettingDefinition } from '../../settings.ts'
 import { TOPIC_NOTE_PREFIX } from '../../tasks/topic-watch.ts'

@@ -1,11 +1,16 @@
 /** Reads the rows of one table or query that come after its offset. */
 
-import type { Int64 } from '../../../../base/int64.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { parseInteger } from '../../../../data/serde/model/read-json.ts'
-import { NULL_DATA, Struct, type StructSchema } from '../../../../data/serde/model/schema.ts'
-import { type TimeZone, UTC } from '../../../../data/serde/values/time-zone.ts'
-import { quoteValue } from '../../../../data/text/quoted-text.ts'
+import type { Int64 } from '../../../../base/index.ts'
+import { quoteValue } from '../../../../data/index.ts'
+import {
+  DataError,
+  NULL_DATA,
+  parseInteger,
+  Struct,
+  type StructSchema,
+  type TimeZone,
+  UTC,
+} from '../../../../data/serde/index.ts'
 import { ConfigError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

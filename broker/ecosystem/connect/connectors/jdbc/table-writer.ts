@@ -1,8 +1,7 @@
 /** Writes row changes to a database, in order, and creates or widens the tables and columns that they need. */
 
-import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import { BoundedCache } from '../../../../base/index.ts'
+import { ConnectError, DataError, writeReadableJson } from '../../../../data/serde/index.ts'
 import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'

@@ -1,5 +1,5 @@
 /** Makes sure that an upsert changes the row with its key, and no other one. */
-import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
+import { ConnectError, DataError } from '../../../../data/serde/index.ts'
 import { describeCause } from '../../errors.ts'
 import { type Database, quoteTable } from './database.ts'
 import { formatKey, type KeyedRow } from './merged-keys.ts'

@@ -1,11 +1,12 @@
 /** Checks the flows of a MirrorMaker 2 file as the app checks a mirror, before one of them writes. */
-import type { Clock } from '../../../../base/clock.ts'
-import type { Network } from '../../../../base/network.ts'
-import { partitionKey } from '../../../../base/partition-key.ts'
-import type { Random } from '../../../../base/random.ts'
-import type { ClusterMetadata, KafkaClient, TopicPartition } from '../../../../client/library.ts'
-import { RegistryClient } from '../../../../client/registry/registry-client.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { type Clock, type Network, partitionKey, type Random } from '../../../../base/index.ts'
+import {
+  type ClusterMetadata,
+  type KafkaClient,
+  RegistryClient,
+  type TopicPartition,
+} from '../../../../client/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import type { Config } from '../../settings.ts'
 import { findTargetProblems, toRetention } from './check-targets.ts'
 import { CheckedSide } from './checked-sides.ts'

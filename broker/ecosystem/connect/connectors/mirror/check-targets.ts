@@ -3,9 +3,9 @@
  * a copy cannot be taken back. The app, `loupe mirror` and the connector all call `findTargetProblems`.
  */
 import pMap from 'p-map'
-import { countOf } from '../../../../base/count-of.ts'
-import type { ClusterMetadata, ConfigDescription, TopicPartition } from '../../../../client/library.ts'
-import { keepsLess, readRetention } from '../../../../model/topic-retention.ts'
+import { countOf } from '../../../../base/index.ts'
+import type { ClusterMetadata, ConfigDescription, TopicPartition } from '../../../../client/index.ts'
+import { keepsLess, readRetention } from '../../../../model/index.ts'
 import { Settings } from '../../settings.ts'
 import type { CheckedSides } from './checked-sides.ts'
 import { type MirrorProblem, withoutAllowed } from './mirror-problem.ts'

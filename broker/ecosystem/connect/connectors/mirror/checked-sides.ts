@@ -1,15 +1,13 @@
 /** The reads of the checks that the app, `loupe mirror` and the connector share. */
-import type { Clock } from '../../../../base/clock.ts'
-import { SeededRandom } from '../../../../base/random.ts'
+import { type Clock, SeededRandom } from '../../../../base/index.ts'
 import {
   type ConfigDescription,
   type KafkaClient,
   type PartitionRange,
   pollRanges,
   type TopicPartition,
-} from '../../../../client/library.ts'
-import type { RecordView } from '../../../../protocol/record.ts'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../../../protocol/special-timestamps.ts'
+} from '../../../../client/index.ts'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, type RecordView } from '../../../../protocol/index.ts'
 import type { Config } from '../../settings.ts'
 import type { MirrorNames } from './mirror-names.ts'
 

@@ -1,5 +1,5 @@
 /** MirrorCheckpointConnector: translates the offsets of the source's groups, and can commit them on the target. */
-import { delay } from '../../../../base/clock.ts'
+import { delay } from '../../../../base/index.ts'
 import type { SourcePlugin } from '../../plugin.ts'
 import { CATCH_UP_TIMEOUT_MS, CheckpointFinder } from './checkpoint-finder.ts'
 import { GroupOffsetWriter, toCheckpointKey } from './group-offset-writer.ts'

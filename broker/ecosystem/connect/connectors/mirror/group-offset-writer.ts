@@ -3,8 +3,8 @@
  * never moved back. Kafka never moves any offset back; Loupe takes back its own, so that a group that was reset on the
  * source skips nothing after a fail-over.
  */
-import { describeError } from '../../../../base/logger.ts'
-import type { TopicPartition } from '../../../../client/library.ts'
+import { describeError } from '../../../../base/index.ts'
+import type { TopicPartition } from '../../../../client/index.ts'
 import type { Checkpoint } from './mirror-records.ts'
 import type { Mirror } from './mirror-sides.ts'
 

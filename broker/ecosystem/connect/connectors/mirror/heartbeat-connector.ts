@@ -1,5 +1,5 @@
 /** MirrorHeartbeatConnector: writes a record to the target every second. It does not connect to the source. */
-import { delay } from '../../../../base/clock.ts'
+import { delay } from '../../../../base/index.ts'
 import type { SourcePlugin } from '../../plugin.ts'
 import { HEARTBEATS_TOPIC } from './mirror-names.ts'
 import { encodeHeartbeat } from './mirror-records.ts'

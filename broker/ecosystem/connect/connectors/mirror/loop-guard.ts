@@ -3,9 +3,8 @@
  * policy and matching aliases, and Kafka otherwise copies the records in a circle. So each Loupe mirror announces on
  * its target by which routes records arrive there: its own, and those that are announced on its source.
  */
-import { describeError } from '../../../../base/logger.ts'
-import { MIB, MINUTE_MS } from '../../../../base/units.ts'
-import type { CompactedTopicReader, Producer, TopicMetadata } from '../../../../client/library.ts'
+import { describeError, MIB, MINUTE_MS } from '../../../../base/index.ts'
+import type { CompactedTopicReader, Producer, TopicMetadata } from '../../../../client/index.ts'
 import { ConfigError } from '../../errors.ts'
 import type { Config } from '../../settings.ts'
 import { isRetriable } from '../../tasks/task-context.ts'

@@ -1,7 +1,7 @@
 /** Mirrors generated logs. A plain consumer must read the same on both sides, from every translated offset. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Random, SeededRandom } from '../../../../base/random.ts'
-import type { BatchRecord } from '../../../../client/library.ts'
+import type { BatchRecord } from '../../../../client/index.ts'
 import { COMPRESSION_NAMES } from '../../../../protocol/compression/codec.ts'
 import { splitBatches } from '../../../../protocol/record-batch.ts'
 import { listSeeds } from '../../../../testing/case-counts.ts'

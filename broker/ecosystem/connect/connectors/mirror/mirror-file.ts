@@ -1,6 +1,6 @@
 /** Reads the properties file of a dedicated MirrorMaker 2, with Java's rules for prefixes and defaults. */
 
-import { fromJavaProperties } from '../../../../client/library.ts'
+import { fromJavaProperties } from '../../../../client/index.ts'
 import { commonSettingsFor } from '../../common-settings.ts'
 import { ConfigError } from '../../errors.ts'
 import { type Config, splitList, withPrefix } from '../../settings.ts'

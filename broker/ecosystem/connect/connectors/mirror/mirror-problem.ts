@@ -1,7 +1,7 @@
 /** Why a mirror is refused, and how the user can give up the guarantee. */
 
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
-import type { MirrorAllowance } from '../../../../model/allowances.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
+import type { MirrorAllowance } from '../../../../model/index.ts'
 import { type Config, splitList } from '../../settings.ts'
 import { ALLOW_SETTING } from './mirror-settings.ts'
 

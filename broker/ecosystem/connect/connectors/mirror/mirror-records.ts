@@ -2,12 +2,16 @@
  * The heartbeats, offset syncs and checkpoints of MirrorMaker 2, with its bytes as keys and values. A decoder returns
  * null for a tombstone, and for bytes that are not such a record.
  */
-import { clampInt64 } from '../../../../base/int64.ts'
-import type { TopicPartition } from '../../../../client/library.ts'
-import { KafkaError } from '../../../../protocol/kafka-error.ts'
-import { Reader } from '../../../../protocol/reader.ts'
-import { RecordCursor, varintSize, writeVarint } from '../../../../protocol/record.ts'
-import { Writer } from '../../../../protocol/writer.ts'
+import { clampInt64 } from '../../../../base/index.ts'
+import type { TopicPartition } from '../../../../client/index.ts'
+import {
+  KafkaError,
+  Reader,
+  RecordCursor,
+  varintSize,
+  Writer,
+  writeVarint,
+} from '../../../../protocol/index.ts'
 
 /** Says that the mirror from one cluster to another was running. */
 export interface Heartbeat {

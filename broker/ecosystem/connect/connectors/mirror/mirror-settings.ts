@@ -1,5 +1,5 @@
 /** The settings of the three connectors of MirrorMaker 2. Loupe looks for changes more often than Java by default. */
-import { MIRROR_ALLOWANCES } from '../../../../model/allowances.ts'
+import { MIRROR_ALLOWANCES } from '../../../../model/index.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 
 const PACKAGE = 'org.apache.kafka.connect.mirror'

@@ -1,7 +1,6 @@
 /** Connects to the source and the target of a mirror. */
 import fs from 'node:fs'
-import { describeError } from '../../../../base/logger.ts'
-import { partitionKey } from '../../../../base/partition-key.ts'
+import { describeError, partitionKey } from '../../../../base/index.ts'
 import {
   type ClusterMetadata,
   type ConsumerOptions,
@@ -9,8 +8,8 @@ import {
   type KafkaClient,
   type MappedProperties,
   type TopicPartition,
-} from '../../../../client/library.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+} from '../../../../client/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext, SourceTarget } from '../../plugin.ts'
 import type { Config, Settings } from '../../settings.ts'

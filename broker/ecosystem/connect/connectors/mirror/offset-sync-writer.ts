@@ -4,11 +4,8 @@
  * copies, whose syncs replace it.
  */
 
-import { describeError } from '../../../../base/logger.ts'
-import { fieldsOf } from '../../../../base/objects.ts'
-import { partitionKey } from '../../../../base/partition-key.ts'
-import { HOUR_MS, MIB } from '../../../../base/units.ts'
-import type { Producer, TopicPartition } from '../../../../client/library.ts'
+import { describeError, fieldsOf, HOUR_MS, MIB, partitionKey } from '../../../../base/index.ts'
+import type { Producer, TopicPartition } from '../../../../client/index.ts'
 import { encodeOffsetSync, type OffsetRun, type OffsetSync } from './mirror-records.ts'
 import type { Mirror } from './mirror-sides.ts'
 import { appendRun, toRuns } from './offset-translator.ts'

@@ -6,8 +6,8 @@
  * list their runs, so it translates exactly. For Java's syncs, it gives Java's results.
  */
 
-import { partitionKey } from '../../../../base/partition-key.ts'
-import type { TopicPartition } from '../../../../client/library.ts'
+import { partitionKey } from '../../../../base/index.ts'
+import type { TopicPartition } from '../../../../client/index.ts'
 import type { OffsetRun, OffsetSync } from './mirror-records.ts'
 
 /** A run takes about 60 bytes. Beyond this limit, old offsets are translated less exactly. */

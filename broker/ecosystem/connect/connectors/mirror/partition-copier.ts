@@ -1,21 +1,23 @@
 /** Reads the partitions of one task from the source, and knows where each of them continues. */
 
-import { assert } from '../../../../base/assert.ts'
-import { ChangeNotifier } from '../../../../base/change-notifier.ts'
-import { describeError } from '../../../../base/logger.ts'
-import { partitionKey } from '../../../../base/partition-key.ts'
-import { SeededRandom } from '../../../../base/random.ts'
-import { MIB } from '../../../../base/units.ts'
+import {
+  assert,
+  ChangeNotifier,
+  describeError,
+  MIB,
+  partitionKey,
+  SeededRandom,
+} from '../../../../base/index.ts'
 import {
   type PartitionReader,
   type ReadFailure,
+  RecordPacker,
   RecordReader,
   type TopicPartition,
   TopicReplacedError,
-} from '../../../../client/library.ts'
-import { RecordPacker } from '../../../../client/producer/record-packer.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
-import type { RecordView } from '../../../../protocol/record.ts'
+} from '../../../../client/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
+import type { RecordView } from '../../../../protocol/index.ts'
 import { RetriableError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Mirror } from './mirror-sides.ts'

@@ -3,11 +3,8 @@
  * the last copied record, because a cluster that is restored from a backup uses the same epochs a second time.
  */
 
-import { murmur2 } from '../../../../client/library.ts'
-import { FetchedBatches } from '../../../../client/records/fetched-batches.ts'
-import { KafkaError } from '../../../../protocol/kafka-error.ts'
-import { splitLogEntries } from '../../../../protocol/legacy-messages.ts'
-import type { RecordView } from '../../../../protocol/record.ts'
+import { FetchedBatches, murmur2 } from '../../../../client/index.ts'
+import { KafkaError, type RecordView, splitLogEntries } from '../../../../protocol/index.ts'
 import type { Mirror } from './mirror-sides.ts'
 
 const PROBE_TIMEOUT_MS = 5_000

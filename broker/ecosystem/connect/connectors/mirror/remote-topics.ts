@@ -1,13 +1,13 @@
 /** Creates the topics of the target, with the partitions and configs of their sources. */
-import { describeError } from '../../../../base/logger.ts'
+import { describeError } from '../../../../base/index.ts'
 import type {
   ClusterMetadata,
   ConfigChange,
   ConfigDescription,
   TopicMetadata,
-} from '../../../../client/library.ts'
-import { toLimit } from '../../../../model/topic-retention.ts'
-import { KafkaError } from '../../../../protocol/kafka-error.ts'
+} from '../../../../client/index.ts'
+import { toLimit } from '../../../../model/index.ts'
+import { KafkaError } from '../../../../protocol/index.ts'
 import { createFilter } from './mirror-names.ts'
 import type { Mirror, MirrorSide } from './mirror-sides.ts'
 

@@ -1,8 +1,8 @@
 /** Runs the flows of a MirrorMaker 2 file, each with a worker on its target. */
 
-import { delay } from '../../../../base/clock.ts'
-import type { KafkaClient, MappedProperties } from '../../../../client/library.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { delay } from '../../../../base/index.ts'
+import type { KafkaClient, MappedProperties } from '../../../../client/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import { BUILT_IN_PLUGINS } from '../../catalog.ts'
 import { FixedWorker } from '../../runtime/fixed-worker.ts'
 import { LogLevels } from '../../runtime/log-levels.ts'

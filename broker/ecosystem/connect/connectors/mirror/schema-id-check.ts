@@ -1,5 +1,5 @@
 /** Stops a task before it writes a schema id that can mean another schema on the target. */
-import { RegistryClient } from '../../../../client/registry/registry-client.ts'
+import { RegistryClient } from '../../../../client/index.ts'
 import { RetriableError } from '../../errors.ts'
 import { MirrorRefusal, withoutAllowed } from './mirror-problem.ts'
 import type { Mirror } from './mirror-sides.ts'

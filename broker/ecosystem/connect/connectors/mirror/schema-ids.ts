@@ -1,11 +1,13 @@
 /** The rules for schema ids, which a mirror copies as they are. The app and `loupe mirror` apply them to a sample. */
-import { describeError } from '../../../../base/logger.ts'
-import type { TopicPartition } from '../../../../client/library.ts'
-import { compareSchemaId } from '../../../../client/registry/compare-schema-id.ts'
-import type { RegistryClient } from '../../../../client/registry/registry-client.ts'
-import { listTopicSubjects } from '../../../../client/registry/subject-name.ts'
-import type { RecordView } from '../../../../protocol/record.ts'
-import { basicAuthorization, type HttpEndpoint } from '../../../../system/http/http-client.ts'
+import { describeError } from '../../../../base/index.ts'
+import {
+  compareSchemaId,
+  listTopicSubjects,
+  type RegistryClient,
+  type TopicPartition,
+} from '../../../../client/index.ts'
+import type { RecordView } from '../../../../protocol/index.ts'
+import { basicAuthorization, type HttpEndpoint } from '../../../../system/index.ts'
 import { type Config, splitList } from '../../settings.ts'
 import type { CheckedSide } from './checked-sides.ts'
 import { HEARTBEATS_TOPIC } from './mirror-names.ts'

@@ -3,15 +3,14 @@
  * a new topic restarts nothing. The first task also copies configs and ACLs.
  */
 
-import { backoffMs } from '../../../../base/backoff.ts'
-import { delay } from '../../../../base/clock.ts'
+import { backoffMs, delay } from '../../../../base/index.ts'
 import {
   type ClusterMetadata,
   murmur2,
   type TopicMetadata,
   type TopicPartition,
-} from '../../../../client/library.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+} from '../../../../client/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import { RetriableError } from '../../errors.ts'
 import type { SourceContext, SourcePlugin } from '../../plugin.ts'
 import { findTargetProblems, type TargetCheck } from './check-targets.ts'

@@ -1,9 +1,9 @@
 /** Decides where the copy of a partition continues, and reports what has happened to it since the last record. */
 
 import pMap from 'p-map'
-import type { TopicPartition } from '../../../../client/library.ts'
-import { MIRROR_GAP_PHRASES as GAP } from '../../../../model/fixed-phrases.ts'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../../../protocol/special-timestamps.ts'
+import type { TopicPartition } from '../../../../client/index.ts'
+import { MIRROR_GAP_PHRASES as GAP } from '../../../../model/index.ts'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../../../protocol/index.ts'
 import type { OffsetFields } from '../../plugin.ts'
 import { LOOKUP_TIMEOUT_MS, type Mirror } from './mirror-sides.ts'
 import { hasDiverged } from './record-mark.ts'

@@ -2,8 +2,8 @@
  * Tells what a partition of the target contains. A mirror that has crashed before its first commit finds its own
  * copies there, so records alone prove nothing.
  */
-import type { PartitionRange, TopicPartition } from '../../../../client/library.ts'
-import type { RecordView } from '../../../../protocol/record.ts'
+import type { PartitionRange, TopicPartition } from '../../../../client/index.ts'
+import type { RecordView } from '../../../../protocol/index.ts'
 import type { CheckedSides } from './checked-sides.ts'
 
 /** Markers and aborted records can follow the newest record. */

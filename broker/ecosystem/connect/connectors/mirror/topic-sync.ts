@@ -1,7 +1,7 @@
 /** Keeps the configs and ACLs of copied topics like those of their sources. A failure is only a warning. */
-import { describeError } from '../../../../base/logger.ts'
-import type { ConfigChange } from '../../../../client/library.ts'
-import { KafkaError } from '../../../../protocol/kafka-error.ts'
+import { describeError } from '../../../../base/index.ts'
+import type { ConfigChange } from '../../../../client/index.ts'
+import { KafkaError } from '../../../../protocol/index.ts'
 import {
   type Acl,
   ALL_OPERATIONS,
@@ -9,7 +9,7 @@ import {
   PATTERN,
   PERMISSION,
   RESOURCE,
-} from '../../../../security/acl.ts'
+} from '../../../../security/index.ts'
 import { readIntervalMs } from './mirror-settings.ts'
 import type { Mirror, MirrorSide } from './mirror-sides.ts'
 import { planConfigChanges, RETENTION_CONFIG, readConfigs, readSizeLimit } from './remote-topics.ts'

@@ -1,6 +1,6 @@
 /** Joins what the binary log says about a table with what only the catalog knows. */
-import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
+import { BoundedCache } from '../../../../base/index.ts'
+import { DataError } from '../../../../data/serde/index.ts'
 import type { RowsEvent } from './binlog/binlog-events.ts'
 import { ByteReader } from './binlog/byte-reader.ts'
 import { CharacterSets } from './binlog/character-sets.ts'

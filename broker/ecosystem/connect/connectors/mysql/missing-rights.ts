@@ -1,5 +1,5 @@
 /** The catalog hides the tables and columns that the user may not read, so snapshots lack them. The binary log has them all. */
-import { fieldsOf } from '../../../../base/objects.ts'
+import { fieldsOf } from '../../../../base/index.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter } from '../debezium/capture-settings.ts'
 import { toSnapshotAdvice } from '../debezium/snapshot-requests.ts'

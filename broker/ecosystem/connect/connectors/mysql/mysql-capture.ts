@@ -5,7 +5,7 @@ import {
   STRING_SCHEMA,
   Struct,
   type StructSchema,
-} from '../../../../data/serde/model/schema.ts'
+} from '../../../../data/serde/index.ts'
 import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
 import type { OffsetFields, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

@@ -1,5 +1,5 @@
 /** Describes the tables of MySQL and MariaDB as they are now. */
-import { fieldsOf } from '../../../../base/objects.ts'
+import { fieldsOf } from '../../../../base/index.ts'
 import { type MysqlSession, type MysqlValue, quoteMysqlName } from './mysql-client.ts'
 
 /** An unknown database or table, and one that the user may not read. */

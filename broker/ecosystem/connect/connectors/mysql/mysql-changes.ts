@@ -3,7 +3,7 @@
  * that position and the number of row changes that are done after it.
  */
 
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import type { ConnectRecord, SourceBatch } from '../../plugin.ts'
 import type { Signals } from '../debezium/signals.ts'
 import type { StreamPosition, TableSnapshots } from '../debezium/table-snapshots.ts'

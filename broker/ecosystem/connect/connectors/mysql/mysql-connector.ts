@@ -1,5 +1,5 @@
 /** Change capture from MySQL and MariaDB, with the settings and events of Debezium. */
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { Finding, PluginContext, SourcePlugin } from '../../plugin.ts'

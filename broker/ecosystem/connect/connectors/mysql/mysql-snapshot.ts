@@ -1,9 +1,7 @@
 /** Reads the existing rows of all captured tables, as they are at one position of the binary log. */
 
-import { ChangeNotifier } from '../../../../base/change-notifier.ts'
-import { delay } from '../../../../base/clock.ts'
-import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { ChangeNotifier, delay, fieldsOf } from '../../../../base/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import type { SourceBatch } from '../../plugin.ts'
 import { limitFetch } from '../debezium/capture-settings.ts'
 import { snapshotMarker } from '../debezium/change-events.ts'

@@ -1,5 +1,5 @@
 /** Lists MySQL's captured tables, and reads one of them in the order of its key. */
-import { assert } from '../../../../base/assert.ts'
+import { assert } from '../../../../base/index.ts'
 import type { ConnectRecord } from '../../plugin.ts'
 import { createNameFilter, limitFetch } from '../debezium/capture-settings.ts'
 import type { ColumnFacts, TableFacts } from '../debezium/table-facts.ts'

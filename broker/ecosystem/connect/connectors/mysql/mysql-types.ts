@@ -1,17 +1,17 @@
 /** Maps the column types of MySQL and MariaDB to Debezium's. Values come from a query or from the binary log. */
 
-import { assert } from '../../../../base/assert.ts'
-import { parseLogicalTime } from '../../../../data/serde/avro/logical-time.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { parseInteger } from '../../../../data/serde/model/read-json.ts'
+import { assert } from '../../../../base/index.ts'
 import {
+  DataError,
   LOGICAL_NAMES,
   type PrimitiveType,
+  parseInteger,
+  parseLogicalTime,
   type Schema,
   Struct,
   type Value,
-} from '../../../../data/serde/model/schema.ts'
-import { formatGuid } from '../../../../protocol/schema-frame.ts'
+} from '../../../../data/serde/index.ts'
+import { formatGuid } from '../../../../protocol/index.ts'
 import type { Settings } from '../../settings.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
 import { GEOMETRY, POINT, toPoint, vectorSchema } from '../debezium/spatial-types.ts'

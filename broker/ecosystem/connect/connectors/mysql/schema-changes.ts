@@ -6,7 +6,7 @@ import {
   STRING_SCHEMA,
   Struct,
   type StructSchema,
-} from '../../../../data/serde/model/schema.ts'
+} from '../../../../data/serde/index.ts'
 import type { ConnectRecord } from '../../plugin.ts'
 import { structOf } from '../debezium/change-events.ts'
 import type { ChangePlace, MysqlCapture } from './mysql-capture.ts'

@@ -1,7 +1,6 @@
 /** Describes tables from PostgreSQL's catalog, for the snapshot and for the relations of the replication stream. */
 
-import type { Value } from '../../../../data/serde/model/schema.ts'
-import { toPlaceholder, withPlaceholder } from '../../../../data/serde/model/unavailable-values.ts'
+import { toPlaceholder, type Value, withPlaceholder } from '../../../../data/serde/index.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter, isSignalTable } from '../debezium/capture-settings.ts'
 import type { ChangeEvents, EventTable, TableColumn } from '../debezium/change-events.ts'

@@ -1,7 +1,7 @@
 /** Checks that a database is ready for change capture, and reports the WAL that the slot retains. */
 
-import { MIB } from '../../../../base/units.ts'
-import { formatNames } from '../../../../data/text/format-names.ts'
+import { MIB } from '../../../../base/index.ts'
+import { formatNames } from '../../../../data/index.ts'
 import type { Finding } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { findIdlePatterns, MAX_CATALOG_COLUMNS } from '../debezium/idle-patterns.ts'

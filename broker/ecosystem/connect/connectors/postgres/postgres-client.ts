@@ -1,8 +1,7 @@
 /** Connects to PostgreSQL. All values arrive as text, because the driver's parsers round numbers and drop microseconds. */
 import type { Client, QueryArrayResult } from 'pg'
-import { describeError } from '../../../../base/logger.ts'
-import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { describeError, fieldsOf } from '../../../../base/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import { type SessionContext, watchAnswer } from '../watch-answer.ts'
 

@@ -1,10 +1,8 @@
 /** Debezium's PostgresConnector: a snapshot of the tables, and then their changes from a `pgoutput` slot. */
 
-import { delay } from '../../../../base/clock.ts'
-import { describeError } from '../../../../base/logger.ts'
-import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
-import { UNAVAILABLE_VALUE } from '../../../../data/text/unavailable-value.ts'
+import { delay, describeError, fieldsOf } from '../../../../base/index.ts'
+import { UNAVAILABLE_VALUE } from '../../../../data/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import { ConfigError } from '../../errors.ts'
 import type { OffsetFields, PluginContext, SourceBatch, SourcePlugin } from '../../plugin.ts'
 import { refused, type Settings, withoutEffect } from '../../settings.ts'

@@ -1,8 +1,8 @@
 /** Finds the tables of a connector, publishes them, and names those whose changes the stream will not contain. */
 
-import { fieldsOf } from '../../../../base/objects.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
-import { TRACE_PHRASES } from '../../../../model/fixed-phrases.ts'
+import { fieldsOf } from '../../../../base/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
+import { TRACE_PHRASES } from '../../../../model/index.ts'
 import type { Settings } from '../../settings.ts'
 import { createTableFilter, quoteTableName, type TableName } from './postgres-catalog.ts'
 import { type PostgresSession, quoteIdentifier } from './postgres-client.ts'

@@ -1,5 +1,5 @@
 /** Converts PostgreSQL's geometric types, and those of PostGIS and pgvector, between their text and Debezium's values. */
-import { isMap, Struct, type Value } from '../../../../data/serde/model/schema.ts'
+import { isMap, Struct, type Value } from '../../../../data/serde/index.ts'
 import type { ColumnType } from '../debezium/column-types.ts'
 import {
   CIRCLE,

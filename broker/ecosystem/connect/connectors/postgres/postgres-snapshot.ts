@@ -1,6 +1,5 @@
 /** Reads the existing rows of all captured tables in one transaction, a page at a time. */
-import type { Int64 } from '../../../../base/int64.ts'
-import { MIB } from '../../../../base/units.ts'
+import { type Int64, MIB } from '../../../../base/index.ts'
 import { RetriableError } from '../../errors.ts'
 import type { SourceBatch } from '../../plugin.ts'
 import { limitFetch } from '../debezium/capture-settings.ts'

@@ -1,9 +1,8 @@
 /** Parses the text forms of PostgreSQL's values, with the session settings of `postgres-client.ts`. */
 
-import { type Int64, toInt64 } from '../../../../base/int64.ts'
-import { DAY_MS } from '../../../../base/units.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { quoteValue } from '../../../../data/text/quoted-text.ts'
+import { DAY_MS, type Int64, toInt64 } from '../../../../base/index.ts'
+import { quoteValue } from '../../../../data/index.ts'
+import { DataError } from '../../../../data/serde/index.ts'
 
 /** The calendar repeats after 400 years, which extends `Date` to all of PostgreSQL's years. */
 const CYCLE = { years: 400, days: 146_097 }

@@ -1,8 +1,6 @@
 /** Maps PostgreSQL's types to the schemas and values of Debezium. */
-import { toInt64 } from '../../../../base/int64.ts'
-import { DAY_MS } from '../../../../base/units.ts'
-import { LOGICAL_NAMES, type Schema, type Value } from '../../../../data/serde/model/schema.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import { DAY_MS, toInt64 } from '../../../../base/index.ts'
+import { LOGICAL_NAMES, type Schema, type Value, writeReadableJson } from '../../../../data/serde/index.ts'
 import type { Settings } from '../../settings.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
 import { mapShapeType } from './postgres-shapes.ts'

@@ -1,8 +1,5 @@
 /** Receives a logical replication stream, and tells PostgreSQL only what Kafka has stored. */
-import { ChangeNotifier } from '../../../../base/change-notifier.ts'
-import type { Clock } from '../../../../base/clock.ts'
-import { type Int64, writeInt64 } from '../../../../base/int64.ts'
-import { MIB } from '../../../../base/units.ts'
+import { ChangeNotifier, type Clock, type Int64, MIB, writeInt64 } from '../../../../base/index.ts'
 import { RetriableError } from '../../errors.ts'
 import { POSTGRES_EPOCH_MICROS } from './pgoutput.ts'
 import { type PostgresSession, quoteIdentifier, toPostgresError } from './postgres-client.ts'

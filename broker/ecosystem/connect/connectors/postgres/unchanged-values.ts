@@ -2,7 +2,7 @@
  * PostgreSQL does not send a large value that an update has left alone. A placeholder tells a sink to keep its own, but
  * under a new key the sink has none, and some types have no placeholder. Those values are read from the table.
  */
-import { delay } from '../../../../base/clock.ts'
+import { delay } from '../../../../base/index.ts'
 import { RetriableError } from '../../errors.ts'
 import type { Tuple } from './pgoutput.ts'
 import type { Capture } from './postgres-capture.ts'

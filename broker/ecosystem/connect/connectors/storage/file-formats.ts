@@ -2,11 +2,17 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import zlib from 'node:zlib'
-import { AvroWriter } from '../../../../data/serde/avro/avro-writer.ts'
-import { avroFormat, writeBlock } from '../../../../data/serde/model/avro-format.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { cacheBySchema, type Data, type Schema, Struct } from '../../../../data/serde/model/schema.ts'
-import { writeReadableJson } from '../../../../data/serde/model/write-json.ts'
+import {
+  AvroWriter,
+  avroFormat,
+  cacheBySchema,
+  type Data,
+  DataError,
+  type Schema,
+  Struct,
+  writeBlock,
+  writeReadableJson,
+} from '../../../../data/serde/index.ts'
 import { type Settings } from '../../settings.ts'
 import { createParquet, toParquetLine } from './parquet-file.ts'
 

@@ -2,21 +2,23 @@
 import fs from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
-import { describeError } from '../../../../base/logger.ts'
-import { CONNECT_TIME_TYPES, readDecimalParameters } from '../../../../data/serde/model/connect-types.ts'
-import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
+import { describeError } from '../../../../base/index.ts'
 import {
+  CONNECT_TIME_TYPES,
+  ConnectError,
   cacheBySchema,
+  DataError,
   isArray,
   isMap,
   LOGICAL_NAMES,
+  readDecimalParameters,
   type Schema,
   Struct,
   type StructSchema,
+  UTC,
   type Value,
-} from '../../../../data/serde/model/schema.ts'
-import { UTC } from '../../../../data/serde/values/time-zone.ts'
-import { openDuckDb, readJsonLinesSql, writeParquetSql } from '../../../../system/files/parquet.ts'
+} from '../../../../data/serde/index.ts'
+import { openDuckDb, readJsonLinesSql, writeParquetSql } from '../../../../system/index.ts'
 import { type SqlValue } from '../jdbc/database.ts'
 import { toColumn, toSqlValue } from '../jdbc/sql-values.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'

@@ -1,11 +1,18 @@
 /** Chooses the folder of a record within its topic. */
 
-import { HOUR_MS } from '../../../../base/units.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { formatJavaText, toTimeMs } from '../../../../data/serde/model/java-text.ts'
-import { type Data, findField, isMap, Struct } from '../../../../data/serde/model/schema.ts'
-import { findTimeZone, type TimeZone } from '../../../../data/serde/values/time-zone.ts'
-import { toInstantMs } from '../../../../data/time/zone-offset.ts'
+import { HOUR_MS } from '../../../../base/index.ts'
+import { toInstantMs } from '../../../../data/index.ts'
+import {
+  type Data,
+  DataError,
+  findField,
+  findTimeZone,
+  formatJavaText,
+  isMap,
+  Struct,
+  type TimeZone,
+  toTimeMs,
+} from '../../../../data/serde/index.ts'
 import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { PluginContext, SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'

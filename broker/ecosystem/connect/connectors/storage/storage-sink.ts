@@ -5,10 +5,8 @@
  */
 
 import { createHash } from 'node:crypto'
-import { MIB } from '../../../../base/units.ts'
-import { DataError } from '../../../../data/serde/model/data-error.ts'
-import { type Schema } from '../../../../data/serde/model/schema.ts'
-import { writeJsonSchema } from '../../../../data/serde/model/write-json.ts'
+import { MIB } from '../../../../base/index.ts'
+import { DataError, type Schema, writeJsonSchema } from '../../../../data/serde/index.ts'
 import type {
   PluginContext,
   RecordOrigin,

@@ -1,19 +1,32 @@
 /** The converters for Avro, Protobuf and JSON Schema, which keep their schemas in a registry. */
 
-import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { describeError } from '../../../../base/logger.ts'
-import { askVerdict } from '../../../../client/registry/ask-verdict.ts'
-import { findSubject } from '../../../../client/registry/find-subject.ts'
-import { RegistryClient, type SubjectSchema } from '../../../../client/registry/registry-client.ts'
-import { findRuleRefusal, loadConditions } from '../../../../client/registry/write-rules.ts'
-import { ConnectError, DataError } from '../../../../data/serde/model/data-error.ts'
-import { type Data, NULL_DATA, type Schema, type Value } from '../../../../data/serde/model/schema.ts'
-import type { SchemaFormat } from '../../../../data/serde/model/schema-format.ts'
-import type { SchemaType } from '../../../../data/serde/schema-source.ts'
-import { TRACE_PHRASES } from '../../../../model/fixed-phrases.ts'
-import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../../protocol/schema-frame.ts'
-import type { HttpEndpoint } from '../../../../system/http/http-client.ts'
-import { findServiceError, nullIfNotFound, nullIfStatus } from '../../../../system/http/service-error.ts'
+import { BoundedCache, describeError } from '../../../../base/index.ts'
+import {
+  askVerdict,
+  findRuleRefusal,
+  findSubject,
+  loadConditions,
+  RegistryClient,
+  type SubjectSchema,
+} from '../../../../client/index.ts'
+import {
+  ConnectError,
+  type Data,
+  DataError,
+  NULL_DATA,
+  type Schema,
+  type SchemaFormat,
+  type SchemaType,
+  type Value,
+} from '../../../../data/serde/index.ts'
+import { TRACE_PHRASES } from '../../../../model/index.ts'
+import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../../protocol/index.ts'
+import {
+  findServiceError,
+  type HttpEndpoint,
+  nullIfNotFound,
+  nullIfStatus,
+} from '../../../../system/index.ts'
 import { ConfigError, describeCause, RetriableError } from '../../errors.ts'
 import type { Converter, ConverterPlugin, NoteChange, PluginContext } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'

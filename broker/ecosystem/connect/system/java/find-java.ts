@@ -1,7 +1,7 @@
 /** Finds a Java that can run Kafka Connect. */
 import { execFile } from 'node:child_process'
 import path from 'node:path'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 import { type Config } from '../../settings.ts'
 
 const MIN_JAVA_VERSION = 17

@@ -5,8 +5,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
-import { replaceFileSync } from '../../../../system/files/replace-file.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
+import { replaceFileSync } from '../../../../system/index.ts'
 import { KAFKA_JARS_BYTES, KAFKA_VERSION } from './kafka-jars.ts'
 
 const JavaClass = z.object({

@@ -8,10 +8,9 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
-import { TRACE_PHRASES } from '../../../../model/fixed-phrases.ts'
-import { createAuthority, createCertificate, toKeyStore } from '../../../../security/certificates.ts'
-import { toTrustStore } from '../../../../security/trust-store.ts'
-import { type HttpEndpoint } from '../../../../system/http/http-client.ts'
+import { TRACE_PHRASES } from '../../../../model/index.ts'
+import { createAuthority, createCertificate, toKeyStore, toTrustStore } from '../../../../security/index.ts'
+import type { HttpEndpoint } from '../../../../system/index.ts'
 import { type Config } from '../../settings.ts'
 
 const DEFAULT_HEAP_MB = 1_024

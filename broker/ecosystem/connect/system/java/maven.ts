@@ -2,8 +2,8 @@
 import { execFile } from 'node:child_process'
 import fs from 'node:fs/promises'
 import path from 'node:path'
-import { MIB, MINUTE_MS } from '../../../../base/units.ts'
-import { ConnectError } from '../../../../data/serde/model/data-error.ts'
+import { MIB, MINUTE_MS } from '../../../../base/index.ts'
+import { ConnectError } from '../../../../data/serde/index.ts'
 
 const COPY_GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies'
 const DOWNLOAD_TIMEOUT_MS = 30 * MINUTE_MS

@@ -5,7 +5,7 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { replaceFileSync } from '../../../../system/files/replace-file.ts'
+import { replaceFileSync } from '../../../../system/index.ts'
 
 type Offsets = ReadonlyMap<string, string | null>
 

@@ -10,7 +10,7 @@ import {
   nameOfType,
   type RecordField,
   type RecordType,
-} from '../../../../data/serde/avro/avro-type.ts'
+} from '../../../../data/serde/index.ts'
 import { describeDifference, type Incompatibility } from '../schema-format.ts'
 
 /** For each reader type, the writer types that can be promoted to it. */

@@ -1,10 +1,14 @@
 /** Avro schemas in the registry. */
 
-import { toAvroJson } from '../../../../data/serde/avro/avro-codec.ts'
-import { listTypes } from '../../../../data/serde/avro/avro-names.ts'
-import type { AvroType } from '../../../../data/serde/avro/avro-type.ts'
-import { type NamedTypes, parseAvroType } from '../../../../data/serde/avro/parse-avro.ts'
-import { compactJson, parseExactJson } from '../../../../data/serde/json-text/exact-json.ts'
+import {
+  type AvroType,
+  compactJson,
+  listTypes,
+  type NamedTypes,
+  parseAvroType,
+  parseExactJson,
+  toAvroJson,
+} from '../../../../data/serde/index.ts'
 import { normalizeJson } from '../normalize-json.ts'
 import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { findReadProblems } from './avro-compatibility.ts'

@@ -1,9 +1,7 @@
 /** Gives all spellings of an Avro schema one key. A serializer sends the schema as its library prints it, not as the file has it. */
 
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../data/json/json-node.ts'
-import { PayloadError } from '../../../../data/payload-error.ts'
-import { PRIMITIVES } from '../../../../data/serde/avro/avro-type.ts'
-import { toFullName } from '../../../../data/serde/avro/parse-avro.ts'
+import { getJsonProperty, type JsonNode, PayloadError, parseJsonNode } from '../../../../data/index.ts'
+import { PRIMITIVES, toFullName } from '../../../../data/serde/index.ts'
 import { withPlainEscapes } from '../normalize-json.ts'
 import { namespaceOf, walkAvroNames } from './avro-outline.ts'
 

@@ -1,7 +1,7 @@
 /** Finds the type names and field names in a valid Avro schema, with their positions in the text. */
 
-import { getJsonProperty, type JsonNode } from '../../../../data/json/json-node.ts'
-import { toFullName } from '../../../../data/serde/avro/parse-avro.ts'
+import { getJsonProperty, type JsonNode } from '../../../../data/index.ts'
+import { toFullName } from '../../../../data/serde/index.ts'
 
 /** The definition of a named type, a field of a record, or a reference to a type. */
 export interface AvroName {

@@ -1,6 +1,5 @@
 /** Finds the changes that Avro's `SchemaCompatibility` accepts, although a reader can fail or get other values. */
-import { type AvroType, nameOfType } from '../../../../data/serde/avro/avro-type.ts'
-import { findDefaultProblem } from '../../../../data/serde/avro/check-default.ts'
+import { type AvroType, findDefaultProblem, nameOfType } from '../../../../data/serde/index.ts'
 import { type Incompatibility, RISK } from '../schema-format.ts'
 import { findReadProblems, findWriterField } from './avro-compatibility.ts'
 

@@ -1,5 +1,5 @@
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../data/json/json-node.ts'
-import type { ReferencedSchema } from '../../../../data/serde/schema-source.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../data/index.ts'
+import type { ReferencedSchema } from '../../../../data/serde/index.ts'
 import { applyEdits, type TextEdit } from '../../text-edit.ts'
 import { namespaceOf, walkAvroNames } from './avro-outline.ts'
 

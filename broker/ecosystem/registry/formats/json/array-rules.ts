@@ -3,7 +3,7 @@
  * properties of an object.
  */
 
-import { pointerTo } from '../../../../data/serde/json/json-reader.ts'
+import { pointerTo } from '../../../../data/serde/index.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import { ARRAY_LIMITS, compareLimit, compareLimits } from './limit-rules.ts'
 import type { ArrayShape, SchemaNode } from './schema-node.ts'

@@ -1,5 +1,5 @@
 /** Compares numbers from `parseExactJson`, including numbers that JavaScript cannot represent. */
-import { type JsonValue } from '../../../../data/serde/json-text/exact-json.ts'
+import type { JsonValue } from '../../../../data/serde/index.ts'
 
 /** The tolerated relative error of a division: in JavaScript, `0.3 / 0.1` is slightly less than 3. */
 const DIVISION_TOLERANCE = 1e-9

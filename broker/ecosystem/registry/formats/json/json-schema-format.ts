@@ -1,10 +1,16 @@
 /** JSON Schema for the schema registry: drafts 4, 6, 7, 2019-09 and 2020-12. */
 
-import { jsonStringsOr } from '../../../../data/paths/json-tokens.ts'
-import { SchemaDocuments } from '../../../../data/serde/json/schema-documents.ts'
-import { assertMatchesMetaSchema, detectDraft } from '../../../../data/serde/json/schema-draft.ts'
-import { blankComments, compactJson, parseExactJson } from '../../../../data/serde/json-text/exact-json.ts'
-import { InvalidSchemaError, type ReferencedSchema } from '../../../../data/serde/schema-source.ts'
+import { jsonStringsOr } from '../../../../data/index.ts'
+import {
+  assertMatchesMetaSchema,
+  blankComments,
+  compactJson,
+  detectDraft,
+  InvalidSchemaError,
+  parseExactJson,
+  type ReferencedSchema,
+  SchemaDocuments,
+} from '../../../../data/serde/index.ts'
 import { normalizeJson, withPlainEscapes } from '../normalize-json.ts'
 import type { CompatibilityPolicy, Incompatibility, ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { findJsonSchemaRisks } from './json-schema-risks.ts'

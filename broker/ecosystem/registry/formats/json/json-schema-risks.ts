@@ -1,7 +1,5 @@
 /** Finds the changes that the compatibility rules accept or ignore, although a reader can reject data. */
-import { pointerTo, stringsOf } from '../../../../data/serde/json/json-reader.ts'
-import { compilePattern } from '../../../../data/serde/json/property-pattern.ts'
-import { childAt } from '../../../../data/serde/json/schema-documents.ts'
+import { childAt, compilePattern, pointerTo, stringsOf } from '../../../../data/serde/index.ts'
 import { type Incompatibility, RISK } from '../schema-format.ts'
 import { canOverlap } from './can-overlap.ts'
 import type { RuleContext } from './compatibility-rules.ts'

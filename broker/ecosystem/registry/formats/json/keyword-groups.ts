@@ -1,7 +1,6 @@
 /** The keywords that belong to each type. If a schema has no `type`, its keywords determine its shape. */
 
-import { isModernDraft, type SchemaDraft } from '../../../../data/serde/json/schema-draft.ts'
-import { type JsonObject } from '../../../../data/serde/json-text/exact-json.ts'
+import { isModernDraft, type JsonObject, type SchemaDraft } from '../../../../data/serde/index.ts'
 
 /** The JSON types that have their own keywords, such as `maxLength` for strings. */
 export type KeywordGroup = 'array' | 'object' | 'number' | 'string'

@@ -3,8 +3,7 @@
  * tighten one.
  */
 
-import { pointerTo } from '../../../../data/serde/json/json-reader.ts'
-import type { JsonValue } from '../../../../data/serde/json-text/exact-json.ts'
+import { type JsonValue, pointerTo } from '../../../../data/serde/index.ts'
 import { describeDifference } from '../schema-format.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import type { LimitName } from './incompatibility-type.ts'

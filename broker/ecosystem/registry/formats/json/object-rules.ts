@@ -4,8 +4,7 @@
  * additional properties that match a schema.
  */
 
-import { pointerTo } from '../../../../data/serde/json/json-reader.ts'
-import { compilePattern } from '../../../../data/serde/json/property-pattern.ts'
+import { compilePattern, pointerTo } from '../../../../data/serde/index.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import { compareLimits, OBJECT_LIMITS } from './limit-rules.ts'
 import type { ObjectShape, SchemaNode } from './schema-node.ts'

@@ -1,11 +1,15 @@
 /** Converts a JSON Schema to a graph of `SchemaNode` objects, which the compatibility rules compare. */
 
-import { entriesOf } from '../../../../data/serde/json/json-reader.ts'
-import { isValidPattern } from '../../../../data/serde/json/property-pattern.ts'
-import type { SchemaDocuments, SchemaLocation } from '../../../../data/serde/json/schema-documents.ts'
-import { isModernDraft } from '../../../../data/serde/json/schema-draft.ts'
-import { isJsonObject, type JsonObject } from '../../../../data/serde/json-text/exact-json.ts'
-import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
+import {
+  entriesOf,
+  InvalidSchemaError,
+  isJsonObject,
+  isModernDraft,
+  isValidPattern,
+  type JsonObject,
+  type SchemaDocuments,
+  type SchemaLocation,
+} from '../../../../data/serde/index.ts'
 import type { SchemaNode, SchemaShape } from './schema-node.ts'
 import { createPart, splitIntoParts } from './schema-parts.ts'
 import { SubschemaReader } from './subschema-reader.ts'

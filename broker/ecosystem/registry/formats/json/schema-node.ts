@@ -4,8 +4,7 @@
  * member per shape.
  */
 
-import type { JsonValue } from '../../../../data/serde/json-text/exact-json.ts'
-import { type JsonObject } from '../../../../data/serde/json-text/exact-json.ts'
+import type { JsonObject, JsonValue } from '../../../../data/serde/index.ts'
 
 /** One schema or subschema in normalized form. */
 export interface SchemaNode {

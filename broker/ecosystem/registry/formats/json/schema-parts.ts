@@ -3,9 +3,13 @@
  * part and an enum part.
  */
 
-import { itemsOf, stringsOf } from '../../../../data/serde/json/json-reader.ts'
-import type { SchemaDraft } from '../../../../data/serde/json/schema-draft.ts'
-import { type JsonObject, sortedJson } from '../../../../data/serde/json-text/exact-json.ts'
+import {
+  itemsOf,
+  type JsonObject,
+  type SchemaDraft,
+  sortedJson,
+  stringsOf,
+} from '../../../../data/serde/index.ts'
 import { findUndeclaredGroups, keywordsOfGroup, keywordsOfType } from './keyword-groups.ts'
 import type { CombinedCriterion, SchemaNode, SchemaShape } from './schema-node.ts'
 import { parseArrayShape, parseObjectShape } from './structure-shapes.ts'

@@ -1,6 +1,5 @@
 /** Builds an `ObjectShape` or an `ArrayShape` from the keywords of a schema. */
-import { entriesOf, stringsOf } from '../../../../data/serde/json/json-reader.ts'
-import { type JsonObject } from '../../../../data/serde/json-text/exact-json.ts'
+import { entriesOf, type JsonObject, stringsOf } from '../../../../data/serde/index.ts'
 import type { ArrayShape, ObjectShape } from './schema-node.ts'
 import type { SubschemaReader } from './subschema-reader.ts'
 

@@ -1,8 +1,6 @@
 /** Reads the subschemas of one schema. */
 
-import { childAt, type SchemaLocation } from '../../../../data/serde/json/schema-documents.ts'
-import { isModernDraft } from '../../../../data/serde/json/schema-draft.ts'
-import { isJsonObject } from '../../../../data/serde/json-text/exact-json.ts'
+import { childAt, isJsonObject, isModernDraft, type SchemaLocation } from '../../../../data/serde/index.ts'
 import type { SchemaNode } from './schema-node.ts'
 
 /** Converts the values of keywords such as `items` and `properties` to nodes. */

@@ -1,12 +1,13 @@
 /** Finds the changed keywords that restrict data, but that the compatibility rules do not compare. */
 import {
   childAt,
+  InvalidSchemaError,
+  isJsonObject,
+  isModernDraft,
   type SchemaDocuments,
   type SchemaLocation,
-} from '../../../../data/serde/json/schema-documents.ts'
-import { isModernDraft } from '../../../../data/serde/json/schema-draft.ts'
-import { isJsonObject, sortedJson } from '../../../../data/serde/json-text/exact-json.ts'
-import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
+  sortedJson,
+} from '../../../../data/serde/index.ts'
 import type { SchemaNode, SchemaShape } from './schema-node.ts'
 
 /** Where the nodes of one schema come from. */

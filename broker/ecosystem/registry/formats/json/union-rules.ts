@@ -3,7 +3,7 @@
  * lose members. The members can be in any order.
  */
 
-import { sortedJson } from '../../../../data/serde/json-text/exact-json.ts'
+import { sortedJson } from '../../../../data/serde/index.ts'
 import { describeDifference } from '../schema-format.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import { maximumMatchingSize } from './maximum-matching.ts'

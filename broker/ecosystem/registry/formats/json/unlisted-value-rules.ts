@@ -3,7 +3,7 @@
  * `additionalProperties`, `additionalItems`, `unevaluatedProperties` and `unevaluatedItems`.
  */
 
-import { pointerTo } from '../../../../data/serde/json/json-reader.ts'
+import { pointerTo } from '../../../../data/serde/index.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import type { SchemaNode } from './schema-node.ts'
 

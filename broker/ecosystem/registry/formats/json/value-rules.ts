@@ -1,7 +1,7 @@
 /** Rules for strings, numbers, `enum` and `const`. */
 
-import { pointerTo } from '../../../../data/serde/json/json-reader.ts'
-import { formatNames } from '../../../../data/text/format-names.ts'
+import { formatNames } from '../../../../data/index.ts'
+import { pointerTo } from '../../../../data/serde/index.ts'
 import { describeDifference } from '../schema-format.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import { compareNumbers, isJsonNumber, isMultipleOf } from './json-number.ts'

@@ -1,9 +1,12 @@
 /** Finds what protoc refuses, although protobufjs and the registries accept it. No code can be generated from such a file. */
 import protobuf from 'protobufjs'
-import { blankComments } from '../../../../data/serde/json-text/exact-json.ts'
-import { allMessages } from '../../../../data/serde/protobuf/message-indexes.ts'
-import { type ProtoFile, parseVisibleImports } from '../../../../data/serde/protobuf/parse-protobuf.ts'
-import type { ReferencedSchema } from '../../../../data/serde/schema-source.ts'
+import {
+  allMessages,
+  blankComments,
+  type ProtoFile,
+  parseVisibleImports,
+  type ReferencedSchema,
+} from '../../../../data/serde/index.ts'
 
 const INTERNAL_NUMBERS = { first: 19_000, last: 19_999 }
 /** The last one stands for the label `optional`. The name of a custom option starts with a parenthesis. */

@@ -1,7 +1,6 @@
 /** Reads a `FileDescriptorSet`, as `protoc --descriptor_set_out` and `buf build` write it. */
 import protobuf from 'protobufjs'
-import { isBuiltInImport } from '../../../../data/serde/protobuf/parse-protobuf.ts'
-import { InvalidSchemaError, type ReferencedSchema } from '../../../../data/serde/schema-source.ts'
+import { InvalidSchemaError, isBuiltInImport, type ReferencedSchema } from '../../../../data/serde/index.ts'
 import { descriptorToPlainText } from './descriptor-to-text.ts'
 import { decodeDescriptor, type FileDescriptor } from './file-descriptor.ts'
 

@@ -1,7 +1,6 @@
 /** Writes a file descriptor as a `.proto` file. */
 import type protobuf from 'protobufjs'
-import { parseProtoFile } from '../../../../data/serde/protobuf/parse-protobuf.ts'
-import type { ReferencedSchema } from '../../../../data/serde/schema-source.ts'
+import { parseProtoFile, type ReferencedSchema } from '../../../../data/serde/index.ts'
 import {
   type Declaration,
   defaultJsonName,

@@ -4,8 +4,8 @@
  */
 import protobuf from 'protobufjs'
 import descriptorJson from 'protobufjs/google/protobuf/descriptor.json' with { type: 'json' }
-import { isObject } from '../../../../base/objects.ts'
-import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
+import { isObject } from '../../../../base/index.ts'
+import { InvalidSchemaError } from '../../../../data/serde/index.ts'
 
 /** What all parts of a descriptor have. */
 export interface Declaration {

@@ -1,8 +1,7 @@
 /** Converts options between their text in a `.proto` file and their bytes in a descriptor. */
 import protobuf from 'protobufjs'
 import textFormat from 'protobufjs/ext/textformat.js'
-import { parseProtoFile } from '../../../../data/serde/protobuf/parse-protobuf.ts'
-import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
+import { InvalidSchemaError, parseProtoFile } from '../../../../data/serde/index.ts'
 import type { ProtoOption } from './proto-statements.ts'
 
 /** What an option belongs to. */

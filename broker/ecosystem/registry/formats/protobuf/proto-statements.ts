@@ -2,7 +2,7 @@
  * Splits a valid `.proto` file into statements. The model of protobufjs cannot identify a file: it rounds 64-bit
  * numbers, keeps one value of a repeated option, and mixes the file options of a package.
  */
-import { protoTokens } from '../../../../data/serde/protobuf/proto-tokens.ts'
+import { protoTokens } from '../../../../data/serde/index.ts'
 
 /** An option as it is written, such as the name `(shop.meta).unit` and the value `"kg"`. */
 export interface ProtoOption {

@@ -4,7 +4,7 @@
  * It also compares the imported messages that fields use. Other harmful changes get the type `RISK`.
  */
 import protobuf from 'protobufjs'
-import type { ProtoFile } from '../../../../data/serde/protobuf/parse-protobuf.ts'
+import type { ProtoFile } from '../../../../data/serde/index.ts'
 import { describeDifference, type Incompatibility, RISK } from '../schema-format.ts'
 
 /** The wire encoding of each scalar type. A field can change to another type that has the same encoding. */

@@ -1,8 +1,11 @@
 /** Protocol Buffers schemas in the registry. */
 
-import { allMessages } from '../../../../data/serde/protobuf/message-indexes.ts'
-import { type ProtoFile, parseProtoFile } from '../../../../data/serde/protobuf/parse-protobuf.ts'
-import { InvalidSchemaError } from '../../../../data/serde/schema-source.ts'
+import {
+  allMessages,
+  InvalidSchemaError,
+  type ProtoFile,
+  parseProtoFile,
+} from '../../../../data/serde/index.ts'
 import { type ParsedSchema, RISK, type SchemaFormat } from '../schema-format.ts'
 import { findCompilerErrors } from './compiler-errors.ts'
 import { descriptorToReducedText, descriptorToText } from './descriptor-to-text.ts'

@@ -1,6 +1,6 @@
 /** Builds the descriptor of a `.proto` file. It has all that the file declares, so it also identifies the schema. */
 import protobuf from 'protobufjs'
-import type { ProtoFile } from '../../../../data/serde/protobuf/parse-protobuf.ts'
+import type { ProtoFile } from '../../../../data/serde/index.ts'
 import {
   defaultJsonName,
   EDITIONS,

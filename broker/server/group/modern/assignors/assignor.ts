@@ -1,7 +1,7 @@
 /** The interface of assignors, which calculate the target assignment of a group without side effects. */
 
-import { comparePrimitives } from '../../../../base/compare.ts'
-import type { Uuid } from '../../../../protocol/reader.ts'
+import { comparePrimitives } from '../../../../base/index.ts'
+import type { Uuid } from '../../../../protocol/index.ts'
 import type { Assignment } from '../assignment.ts'
 
 /** What an assignor needs to know about a group member. */

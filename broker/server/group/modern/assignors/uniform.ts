@@ -6,7 +6,7 @@
  *
  * If several members are equally suitable for a partition, Kafka may select a different member.
  */
-import type { Uuid } from '../../../../protocol/reader.ts'
+import type { Uuid } from '../../../../protocol/index.ts'
 import type { Assignment } from '../assignment.ts'
 import {
   AssignmentDraft,

@@ -1,6 +1,6 @@
 /** Chooses how the cells of a column become JSON. */
 
-import { type DecimalMark, readTypedNumber } from '#broker/data/text/typed-number'
+import { type DecimalMark, readTypedNumber } from '#broker/data'
 import { refusal } from '#contract/errors'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
 

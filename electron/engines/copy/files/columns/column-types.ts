@@ -1,5 +1,5 @@
 /** Names the type of a column, and converts its cells to the type that the user has chosen. */
-import { isJson } from '#broker/data/serde/text-decoder'
+import { isJson } from '#broker/data/serde'
 import type { ColumnType } from '#contract/kafka/copy'
 import { JSON_NUMBER_PATTERN } from '#logic/filter/compare-values'
 import { type Cell, type FileRow, type GoodRow, toJsonObject } from '../file-rows.ts'

@@ -1,5 +1,5 @@
 /** Turns columns such as `gross.amount` into the nested fields of a schema whose names cannot contain a dot. */
-import { ValueView } from '#broker/data/paths/value-view'
+import { ValueView } from '#broker/data'
 
 interface Column {
   readonly path: readonly string[]

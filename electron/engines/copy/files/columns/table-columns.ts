@@ -1,6 +1,6 @@
 /** Finds the header and the types of a table in its first rows, for CSV and for workbooks. */
 
-import { restoreCsvText } from '#broker/data/text/csv-text'
+import { restoreCsvText } from '#broker/data'
 import { AppError, refusal } from '#contract/errors'
 import type { FileSource } from '#contract/kafka/copy'
 import { createSecondTableCheck } from '#logic/files/second-table'

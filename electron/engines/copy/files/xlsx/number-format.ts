@@ -1,6 +1,6 @@
 /** A workbook stores dates, times and postal codes as numbers. Only the format of the cell tells what they are. */
 
-import { DAY_MS, HOUR_MS } from '#broker/base/units'
+import { DAY_MS, HOUR_MS } from '#broker/base'
 
 /** Returns the text that a number stands for, or null if it is a plain number. */
 export type NumberFormat = (value: number) => string | null

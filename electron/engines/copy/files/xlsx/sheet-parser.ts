@@ -1,5 +1,5 @@
 /** Collects the rows of a sheet from its XML. */
-import { PayloadError } from '#broker/data/payload-error'
+import { PayloadError } from '#broker/data'
 import type { SheetRow } from '../columns/table-columns.ts'
 import type { Workbook } from './workbook.ts'
 import type { XmlHandler } from './workbook-archive.ts'

@@ -2,8 +2,8 @@
 import { crc32 } from 'node:zlib'
 import sax, { type SAXParser, type Tag } from 'sax'
 import yauzl from 'yauzl'
-import { MIB } from '#broker/base/units'
-import { PayloadError } from '#broker/data/payload-error'
+import { MIB } from '#broker/base'
+import { PayloadError } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { checkUnpackedSize, type InputFile } from '../input-file.ts'
 

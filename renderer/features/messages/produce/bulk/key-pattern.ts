@@ -2,7 +2,7 @@
 
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { MINUTE_MS } from '#broker/base/units'
+import { MINUTE_MS } from '#broker/base'
 import type { PayloadInput } from '#contract/kafka/producing'
 import type { FormatName } from '#contract/types/payload-formats'
 import { KEY_PLACEHOLDERS } from '#logic/producing/run-keys'

@@ -1,7 +1,5 @@
 import { useMemo, useState } from 'react'
-import { formatRate } from '#broker/data/text/format-bytes'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatDuration, formatInteger, formatRate } from '#broker/data'
 import type { RunStatus } from '#contract/kafka/producing'
 import { useSettings } from '../../../../domain/app-state/settings-context.tsx'
 import { createStore } from '../../../../lib/create-store.ts'

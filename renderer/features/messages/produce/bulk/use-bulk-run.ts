@@ -1,6 +1,5 @@
 import { useState } from 'react'
-import { formatDuration } from '#broker/data/text/format-duration'
-import { formatInteger } from '#broker/data/text/format-number'
+import { formatDuration, formatInteger } from '#broker/data'
 import { AppError } from '#contract/errors'
 import { MAX_UNCONFIRMED_RECORDS, type PayloadInput, type RunStatus } from '#contract/kafka/producing'
 import type { Allowance, WritePlan } from '#contract/types/write-plan'

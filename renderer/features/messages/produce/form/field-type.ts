@@ -1,8 +1,8 @@
 /** Derives the types of form fields from the JSON Schema that `producing.describeSchema` returns. */
 
 import { z } from 'zod'
-import { fieldsOf } from '#broker/base/objects'
-import { BYTE_MARKS } from '#broker/data/paths/byte-marks'
+import { fieldsOf } from '#broker/base'
+import { BYTE_MARKS } from '#broker/data'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 
 /**

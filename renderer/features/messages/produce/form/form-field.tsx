@@ -5,7 +5,7 @@
 
 import { Plus, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { BYTE_MARKS } from '#broker/data/paths/byte-marks'
+import { BYTE_MARKS } from '#broker/data'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 import { Button, IconButton } from '../../../../ui/button.tsx'
 import type { TextProblem } from '../../../../ui/code-editor/code-editor-props.ts'

@@ -1,5 +1,5 @@
 /** Turns MySQL's binary JSON into the text that a query returns. No number passes through a double unless it is one. */
-import { DataError } from '../../../../../data/serde/model/data-error.ts'
+import { DataError } from '../../../../../data/serde/index.ts'
 import { ByteReader } from './byte-reader.ts'
 import { formatPackedDateTime, formatPackedTime, packedDecimal } from './packed-values.ts'
 

@@ -1,9 +1,8 @@
 /** Decodes the events of the binary log of MySQL and MariaDB. An event of an unknown type is never passed over. */
 import { inflateRawSync, inflateSync } from 'node:zlib'
-import { MIB } from '../../../../../base/units.ts'
-import { ConnectError } from '../../../../../data/serde/model/data-error.ts'
-import { decompress } from '../../../../../protocol/compression/codec.ts'
-import { formatGuid } from '../../../../../protocol/schema-frame.ts'
+import { MIB } from '../../../../../base/index.ts'
+import { ConnectError } from '../../../../../data/serde/index.ts'
+import { decompress, formatGuid } from '../../../../../protocol/index.ts'
 import { ByteReader } from './byte-reader.ts'
 
 const HEADER_BYTES = 19

@@ -1,8 +1,6 @@
 /** Reads the binary log as a replica, and no faster than its events are taken. */
-import { ChangeNotifier } from '../../../../../base/change-notifier.ts'
-import { describeError } from '../../../../../base/logger.ts'
-import { MIB } from '../../../../../base/units.ts'
-import { ConnectError } from '../../../../../data/serde/model/data-error.ts'
+import { ChangeNotifier, describeError, MIB } from '../../../../../base/index.ts'
+import { ConnectError } from '../../../../../data/serde/index.ts'
 import { RetriableError } from '../../../errors.ts'
 import type { PluginContext } from '../../../plugin.ts'
 import { connectToMysql, type MysqlAddress } from '../mysql-client.ts'

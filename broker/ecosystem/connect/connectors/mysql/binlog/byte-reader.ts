@@ -1,5 +1,5 @@
 /** Reads the little-endian fields of the binary log. */
-import { DataError } from '../../../../../data/serde/model/data-error.ts'
+import { DataError } from '../../../../../data/serde/index.ts'
 
 /** Its methods throw DataError at the end of the bytes. */
 export class ByteReader {

@@ -1,5 +1,5 @@
 /** Decodes text as the server does. Its older character sets differ from the standards, so it supplies their tables. */
-import { ConnectError } from '../../../../../data/serde/model/data-error.ts'
+import { ConnectError } from '../../../../../data/serde/index.ts'
 import { type MysqlSession, quoteMysqlName } from '../mysql-client.ts'
 import { ByteReader } from './byte-reader.ts'
 

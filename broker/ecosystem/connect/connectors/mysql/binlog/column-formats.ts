@@ -1,5 +1,5 @@
 /** How the binary log stores each type of column. Values are decoded to what a query returns. */
-import { DataError } from '../../../../../data/serde/model/data-error.ts'
+import { DataError } from '../../../../../data/serde/index.ts'
 import type { MysqlValue } from '../mysql-client.ts'
 import { formatBinaryJson } from './binary-json.ts'
 import { inflateMariaDb } from './binlog-events.ts'

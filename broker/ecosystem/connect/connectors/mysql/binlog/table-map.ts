@@ -1,5 +1,5 @@
 /** Reads the description of a table that precedes its rows in the binary log, and those rows. */
-import { DataError } from '../../../../../data/serde/model/data-error.ts'
+import { DataError } from '../../../../../data/serde/index.ts'
 import type { MysqlValue } from '../mysql-client.ts'
 import { formatBinaryJson } from './binary-json.ts'
 import type { RowsEvent } from './binlog-events.ts'

@@ -1,0 +1,2 @@
+export { openKsql } from './server/open-ksql.ts'
+export type { ServerOptions } from './server/server-options.ts'

@@ -1,0 +1,4 @@
+export type { FindLogins, Login } from './callers.ts'
+export { openRestProxy } from './open-rest-proxy.ts'
+export { ProxyError } from './proxy-error.ts'
+export type { ProxyOptions } from './proxy-options.ts'

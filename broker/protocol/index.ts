@@ -1,0 +1,106 @@
+export { type AbortedTransaction, AbortedTransactionFilter } from './aborted-transactions.ts'
+export type { AnyApiCodec, ApiCodec, MessageCodec, RecordCodec } from './codec.ts'
+export {
+  COMPRESSION_NAMES,
+  type CompressionName,
+  compress,
+  compressionIdByName,
+  compressionNameById,
+  decompress,
+  MAX_DECOMPRESSED_BATCH_BYTES,
+} from './compression/codec.ts'
+export { decompressInPool } from './compression/decompress-in-pool.ts'
+export { isOutputLimitError, OutputTooLargeError } from './compression/malformed.ts'
+export {
+  decodeConsumerAssignment,
+  decodeConsumerSubscription,
+  decodeSubscribedTopics,
+  encodeConsumerAssignment,
+  encodeConsumerSubscription,
+} from './consumer-protocol.ts'
+export { decodeMarker, encodeMarkerBatch, type TransactionMarker } from './control-record.ts'
+export {
+  decodeCoordinatorKey,
+  decodeGroupMetadataValue,
+  decodeOffsetCommitValue,
+  encodeCoordinatorKey,
+  encodeGroupMetadataValue,
+  encodeOffsetCommitValue,
+} from './coordinator-record.ts'
+export { crc32c } from './crc32c.ts'
+export { decodeRequestHeader } from './decode-request-header.ts'
+export { encodeForwardedResponse, readForwardedRequest, sendInEnvelope } from './envelope.ts'
+export { FrameAssembler, withLengthPrefix } from './frame.ts'
+export {
+  type ApiHeaderInfo,
+  decodeResponseHeader,
+  encodeRequestHeader,
+  encodeResponseHeader,
+  type RequestHeader,
+} from './header.ts'
+export { errorCode, errorNameOf, KafkaError } from './kafka-error.ts'
+export { type LegacyEntry, openLegacyEntry, splitLogEntries } from './legacy-messages.ts'
+export { decodeMetadataRecord, encodeMetadataRecord, type MetadataRecord } from './metadata-record.ts'
+export { Reader, type Uuid, ZERO_UUID } from './reader.ts'
+export {
+  corruptRecordError,
+  type KafkaRecord,
+  type RecordContext,
+  RecordCursor,
+  type RecordHeader,
+  type RecordInput,
+  RecordView,
+  readRecord,
+  recordBodySize,
+  varintSize,
+  writeRecord,
+  writeVarint,
+} from './record.ts'
+export {
+  BATCH_ATTRIBUTES,
+  BATCH_FIELD_POSITIONS,
+  BATCH_HEADER_BYTES,
+  BATCH_LOG_OVERHEAD_BYTES,
+  type BatchHeader,
+  isBatchComplete,
+  isCrcValid,
+  MAGIC_V2,
+  MIN_RECORD_BYTES,
+  NO_TIMESTAMP,
+  readBatchHeader,
+  splitBatches,
+  tryReadBatchHeader,
+  writeBaseOffset,
+  writeCrc,
+  writeMaxTimestamp,
+  writePartitionLeaderEpoch,
+} from './record-batch.ts'
+export {
+  BatchRecordReader,
+  decodeRecords,
+  type EncodedRecords,
+  encodeBatch,
+  finishBatch,
+  forEachRecord,
+  recompressBatch,
+} from './record-batch-records.ts'
+export { extractProducedBatch, validateProducedBatch } from './record-batch-validation.ts'
+export type { ErrorName } from './schema/errors.ts'
+export {
+  formatGuid,
+  readSchemaFrame,
+  SCHEMA_HEADERS,
+  type SchemaIdOrGuid,
+  withSchemaFrame,
+} from './schema-frame.ts'
+export { decodeSnapshotControlType, encodeSnapshotFooter, encodeSnapshotHeader } from './snapshot-control.ts'
+export {
+  EARLIEST_LOCAL_TIMESTAMP,
+  EARLIEST_PENDING_UPLOAD_TIMESTAMP,
+  EARLIEST_TIMESTAMP,
+  LATEST_TIERED_TIMESTAMP,
+  LATEST_TIMESTAMP,
+  MAX_TIMESTAMP,
+} from './special-timestamps.ts'
+export { encodeVersioned } from './versioned-value.ts'
+export { Writer } from './writer.ts'
