@@ -4,6 +4,7 @@
  * step. Loupe's own code imports `index.ts` instead.
  */
 
+export { createClientRuntime } from './client/connection/client-runtime.ts'
 export type { SaslLogin } from './client/connection/sasl-login.ts'
 export type { ClientAccess } from './client/connection/secured-network.ts'
 export * from './client/library.ts'
@@ -18,7 +19,6 @@ export type {
 export type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
 export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
 export type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
-export { createClientRuntime } from './launch/client-runtime.ts'
 export type { ContainerAddresses, ContainerOptions } from './launch/container-access.ts'
 export {
   type AdditionalListener,

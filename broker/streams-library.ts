@@ -4,7 +4,8 @@
  */
 import path from 'node:path'
 import { createLogger, type LogRecord } from './base/logger.ts'
-import type { TlsIdentity } from './base/network.ts'
+import type { TlsIdentity } from './base/runtime/network.ts'
+import { createClientRuntime } from './client/connection/client-runtime.ts'
 import { KafkaClient } from './client/library.ts'
 import { RegistryClient } from './client/registry/registry-client.ts'
 import {
@@ -16,7 +17,6 @@ import {
   type Topology,
 } from './ecosystem/streams/index.ts'
 import { RegistrySerde } from './ecosystem/streams/serdes/registry-serde.ts'
-import { createClientRuntime } from './launch/client-runtime.ts'
 import { splitUrls } from './model/split-urls.ts'
 import { basicAuthorization } from './system/http/http-client.ts'
 import { createNodeDisk } from './system/runtime/node-disk.ts'

@@ -1,9 +1,9 @@
 /** Tests the client features for frameworks against one real broker. */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { createClientRuntime } from '../launch/client-runtime.ts'
 import { type RunningCluster } from '../launch/start-cluster.ts'
 import { startTestCluster } from '../testing/start-test-cluster.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
+import { createClientRuntime } from './connection/client-runtime.ts'
 import {
   ASSIGNORS,
   type Assignor,

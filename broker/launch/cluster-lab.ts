@@ -1,5 +1,6 @@
 /** Gives each local cluster the lab for its applications. */
 
+import { createClientRuntime } from '../client/connection/client-runtime.ts'
 import { KafkaClient } from '../client/index.ts'
 import type { ApplicationLab } from '../model/index.ts'
 import {
@@ -10,7 +11,6 @@ import {
   type OpenAuditor,
 } from '../server/index.ts'
 import type { HttpEndpoint, RunningWorker } from '../system/index.ts'
-import { createClientRuntime } from './client-runtime.ts'
 import { internalCredentials } from './internal-access.ts'
 import { labs } from './labs.ts'
 

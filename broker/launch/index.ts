@@ -1,4 +1,4 @@
-export { createClientRuntime } from './client-runtime.ts'
+export { createClientRuntime } from '../client/connection/client-runtime.ts'
 export { setLabAuditor } from './cluster-lab.ts'
 export {
   CONTAINER_LISTENER,

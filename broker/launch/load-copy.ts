@@ -4,6 +4,7 @@
  */
 
 import { int64FromJson, MIB, MINUTE_MS, waitUntilSolved } from '../base/index.ts'
+import { createClientRuntime } from '../client/connection/client-runtime.ts'
 import { DEFAULT_CONTEXT, KafkaClient, throwFirstError } from '../client/index.ts'
 import {
   createSchemasTopic,
@@ -16,7 +17,6 @@ import { metadata } from '../protocol/generated/metadata.ts'
 import { KafkaError } from '../protocol/index.ts'
 import type { CopyFile, CopyManifest, CopyTask, LocalCluster } from '../server/index.ts'
 import { systemClock } from '../system/index.ts'
-import { createClientRuntime } from './client-runtime.ts'
 import { internalAccessOf } from './internal-access.ts'
 
 const MAX_REPLICATION_FACTOR = 3

@@ -8,6 +8,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { assert, type LogLevel } from '../base/index.ts'
+import { createClientRuntime } from '../client/connection/client-runtime.ts'
 import { checkDrain, drainBroker, KafkaClient } from '../client/index.ts'
 import type { ConnectOptions } from '../ecosystem/connect/index.ts'
 import type { KsqlOptions } from '../ecosystem/ksql/index.ts'
@@ -30,7 +31,6 @@ import {
   type SecurityProtocol,
 } from '../server/index.ts'
 import { systemClock, systemRandom } from '../system/index.ts'
-import { createClientRuntime } from './client-runtime.ts'
 import { attachLab } from './cluster-lab.ts'
 import {
   type ContainerAddresses,

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { BufferPool } from '../base/buffer-pool.ts'
 import { caseCount, pickSeed } from '../testing/case-counts.ts'
 import { FrameAssembler, withLengthPrefix } from './frame.ts'
 import { KafkaError } from './kafka-error.ts'
+import { BufferPool } from './values/buffer-pool.ts'
 
 const MAX_FRAME_BYTES = 8 * 1024 * 1024
 

@@ -27,7 +27,6 @@ export {
   encodeGroupMetadataValue,
   encodeOffsetCommitValue,
 } from './coordinator-record.ts'
-export { crc32c } from './crc32c.ts'
 export { decodeRequestHeader } from './decode-request-header.ts'
 export { encodeForwardedResponse, readForwardedRequest, sendInEnvelope } from './envelope.ts'
 export { FrameAssembler, withLengthPrefix } from './frame.ts'
@@ -102,5 +101,6 @@ export {
   LATEST_TIMESTAMP,
   MAX_TIMESTAMP,
 } from './special-timestamps.ts'
+export { crc32c } from './values/crc32c.ts'
 export { encodeVersioned } from './versioned-value.ts'
 export { Writer } from './writer.ts'

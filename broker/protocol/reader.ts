@@ -1,6 +1,6 @@
 import { type Int64, readClampedInt64, readInt64 } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
-import { MAX_VARINT_BYTES, unzigzag } from './varint.ts'
+import { MAX_VARINT_BYTES, unzigzag } from './values/varint.ts'
 
 /**
  * Reads protocol values from a received buffer.

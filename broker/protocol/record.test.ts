@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Int64 } from '../base/int64.ts'
 import { KafkaError } from './kafka-error.ts'
 import { RecordCursor, varintSize, writeVarint } from './record.ts'
+import type { Int64 } from './values/int64.ts'
 
 describe('varints in records', () => {
   const numbers = [

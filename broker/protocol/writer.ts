@@ -1,6 +1,6 @@
 import { assert, type Int64, KIB, writeInt64 } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
-import { unsignedVarintSize, zigzag } from './varint.ts'
+import { unsignedVarintSize, zigzag } from './values/varint.ts'
 
 /**
  * Encodes protocol values into chunks, which are sent with one socket write.

@@ -1,4 +1,4 @@
-import type { Disk } from '../base/disk.ts'
+import type { Disk } from '../base/runtime/disk.ts'
 
 /** Returns a view of `disk` that keeps the letter case of names but ignores it in paths, as on macOS and Windows. */
 export function ignoreCase(disk: Disk): Disk {

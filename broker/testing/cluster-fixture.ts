@@ -5,9 +5,9 @@
 
 import { assert } from '../base/assert.ts'
 import { createLogger, type LogRecord } from '../base/logger.ts'
-import type { Network } from '../base/network.ts'
 import { SeededRandom } from '../base/random.ts'
-import type { Runtime } from '../base/runtime.ts'
+import type { Network } from '../base/runtime/network.ts'
+import type { Runtime } from '../base/runtime/runtime.ts'
 import { ClientConnection } from '../client/connection/client-connection.ts'
 import { createSecuredNetwork } from '../client/connection/secured-network.ts'
 import { type KafkaRelease, NEWEST_RELEASE } from '../model/kafka-releases.ts'

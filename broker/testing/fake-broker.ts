@@ -9,7 +9,7 @@ import {
   type NetworkConnection,
   NetworkError,
   type NetworkListener,
-} from '../base/network.ts'
+} from '../base/runtime/network.ts'
 import { MIB } from '../base/units.ts'
 import type { AnyApiCodec, ApiCodec } from '../protocol/codec.ts'
 import { decodeRequestHeader } from '../protocol/decode-request-header.ts'

@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts'
-import { type Disk, DiskError, type DiskFile, type DiskSpace } from '../base/disk.ts'
 import type { Random } from '../base/random.ts'
+import { type Disk, DiskError, type DiskFile, type DiskSpace } from '../base/runtime/disk.ts'
 
 /**
  * An in-memory disk that can simulate a full disk, a process that is killed during a write, and failed reads. Written

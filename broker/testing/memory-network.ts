@@ -9,7 +9,7 @@ import {
   type NetworkConnection,
   NetworkError,
   type NetworkListener,
-} from '../base/network.ts'
+} from '../base/runtime/network.ts'
 
 const FIRST_FREE_PORT = 40_000
 

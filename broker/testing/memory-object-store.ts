@@ -1,4 +1,4 @@
-import type { ObjectStore } from '../base/object-store.ts'
+import type { ObjectStore } from '../base/runtime/object-store.ts'
 
 /** An object store in memory. */
 export class MemoryObjectStore implements ObjectStore {

@@ -1,5 +1,5 @@
 /** Sends the requests of a transactional producer to a `ClusterFixture`. */
-import type { Int64 } from '../base/int64.ts'
+
 import type { ApiCodec } from '../protocol/codec.ts'
 import { addPartitionsToTxn } from '../protocol/generated/add-partitions-to-txn.ts'
 import { endTxn } from '../protocol/generated/end-txn.ts'
@@ -10,6 +10,7 @@ import { produce } from '../protocol/generated/produce.ts'
 import { errorNameOf } from '../protocol/kafka-error.ts'
 import { splitBatches } from '../protocol/record-batch.ts'
 import { decodeRecords, encodeBatch } from '../protocol/record-batch-records.ts'
+import type { Int64 } from '../protocol/values/int64.ts'
 import { ClusterFixture } from './cluster-fixture.ts'
 
 /** The transactional id of the producer in tests. */

@@ -3,11 +3,11 @@
  * schemas, so new APIs are included automatically.
  */
 import * as fc from 'fast-check'
-import { type Int64, toInt64 } from '#broker/base/int64'
 import { ZERO_UUID } from '#broker/protocol/reader'
 import { encodeBatch } from '#broker/protocol/record-batch-records'
 import type { Field, Fields } from '#broker/protocol/schema/schema-dsl'
 import { fieldDefault, includesVersion } from '#broker/protocol/testing/schema-arbitrary'
+import { type Int64, toInt64 } from '#broker/protocol/values/int64'
 
 const INTEGERS = [-2, -1, 0, 1, 2, 3, 5, 100]
 

@@ -1,7 +1,7 @@
 /** The everyday jobs and the jobs on a sick cluster, on the versions of Apache Kafka that most companies run. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import type { Network } from '#broker/base/network'
+import type { Network } from '#broker/base/runtime/network'
 import { DAY_MS } from '#broker/base/units'
 import { KafkaClient } from '#broker/client'
 import { throwFirstError } from '#broker/client/failures'

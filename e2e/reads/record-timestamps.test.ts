@@ -3,10 +3,10 @@
  * that the producer sent.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type Int64, int64ToJson } from '#broker/base/int64'
 import { silentLogger } from '#broker/base/logger'
 import { KafkaClient } from '#broker/client'
 import type { RunningCluster } from '#broker/launch'
+import { type Int64, int64ToJson } from '#broker/protocol/values/int64'
 import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'

@@ -1,6 +1,5 @@
 /** Encodes and decodes the records of a case. It uses a source's format and the topic's schema, but not the source's columns. */
 import { assert } from '../../broker/base/assert.ts'
-import { int64FromJson, readInt64, writeInt64 } from '../../broker/base/int64.ts'
 import { type JsonNode, parseJsonNode } from '../../broker/data/json/json-node.ts'
 import { parseAvroSchema } from '../../broker/data/serde/avro/avro-codec.ts'
 import type { AvroType } from '../../broker/data/serde/avro/avro-type.ts'
@@ -24,6 +23,7 @@ import {
 import { findMessage } from '../../broker/ecosystem/ksql/formats/protobuf.ts'
 import type { SqlType, SqlValue } from '../../broker/ecosystem/ksql/types/sql-type.ts'
 import { readSchemaFrame, withSchemaFrame } from '../../broker/protocol/schema-frame.ts'
+import { int64FromJson, readInt64, writeInt64 } from '../../broker/protocol/values/int64.ts'
 import { type Actual, actualOfJson } from './compare-values.ts'
 import { type CaseRecord, textOf, toJsonText } from './read-cases.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { ManualClock } from '../../base/clock.ts'
-import { type Network, type NetworkConnection, NetworkError } from '../../base/network.ts'
+import { type Network, type NetworkConnection, NetworkError } from '../../base/runtime/network.ts'
 import { KafkaError } from '../../protocol/kafka-error.ts'
 import { paceLogins } from './paced-logins.ts'
 

@@ -2,7 +2,7 @@ import { pbkdf2Sync } from 'node:crypto'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { NetworkError } from '../../base/network.ts'
+import { NetworkError } from '../../base/runtime/network.ts'
 import { plainMechanism } from '../../security/sasl/plain.ts'
 import {
   createScramCredential,

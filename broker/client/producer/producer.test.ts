@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import type { Int64 } from '../../base/int64.ts'
 import { initProducerId } from '../../protocol/generated/init-producer-id.ts'
 import { metadata } from '../../protocol/generated/metadata.ts'
 import { type ProduceRequest, produce } from '../../protocol/generated/produce.ts'
@@ -7,6 +6,7 @@ import { errorCode, KafkaError } from '../../protocol/kafka-error.ts'
 import { isCrcValid, splitBatches } from '../../protocol/record-batch.ts'
 import { decodeRecords } from '../../protocol/record-batch-records.ts'
 import type { ErrorName } from '../../protocol/schema/errors.ts'
+import type { Int64 } from '../../protocol/values/int64.ts'
 import { CLOSE_CONNECTION, FakeBroker, NO_RESPONSE } from '../../testing/fake-broker.ts'
 import { partitionForKey } from '../partitioner.ts'
 import {

@@ -1,6 +1,7 @@
 /** The entry point of a Connect job, as a thread or as a process. The first message is the job, and later ones change a note or stop it. */
 
 import { parentPort } from 'node:worker_threads'
+import { createClientRuntime } from '../../client/connection/client-runtime.ts'
 import {
   applyNote,
   type Job,
@@ -10,7 +11,6 @@ import {
   toFailure,
 } from '../../ecosystem/connect/server.ts'
 import { tcpNetwork, trimHeapWhenCalm } from '../../system/index.ts'
-import { createClientRuntime } from '../client-runtime.ts'
 import { type InternalAccess } from '../internal-access.ts'
 import { openClient } from './open-client.ts'
 

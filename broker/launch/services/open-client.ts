@@ -1,6 +1,6 @@
+import { createClientRuntime } from '../../client/connection/client-runtime.ts'
 import { KafkaClient } from '../../client/index.ts'
 import type { OpenClient } from '../../ecosystem/connect/server.ts'
-import { createClientRuntime } from '../client-runtime.ts'
 
 /** Creates a client for the cluster that Java properties describe. */
 export const openClient: OpenClient = ({ client, access }) =>

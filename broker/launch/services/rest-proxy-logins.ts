@@ -1,11 +1,11 @@
 /** Turns the `Authorization` header of a caller of the REST proxy into logins at the brokers. */
 
+import { createClientRuntime } from '../../client/connection/client-runtime.ts'
 import { type ClientAccess, RegistryClient, type SaslLogin } from '../../client/index.ts'
 import { type FindLogins, type Login, ProxyError } from '../../ecosystem/rest-proxy/server.ts'
 import type { ServiceContext } from '../../ecosystem/service.ts'
 import { readTlsIdentity, securitySettingsFrom } from '../../server/index.ts'
 import { type Credentials, parseAuthorization } from '../../system/index.ts'
-import { createClientRuntime } from '../client-runtime.ts'
 import type { ServiceAccess } from './run-service.ts'
 
 const PASSWORD_MECHANISMS = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const

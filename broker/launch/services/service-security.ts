@@ -2,6 +2,7 @@
 
 import tls from 'node:tls'
 import { describeError, NetworkError, SECOND_MS } from '../../base/index.ts'
+import { createClientRuntime } from '../../client/connection/client-runtime.ts'
 import { type ClientAccess, parseAddress } from '../../client/index.ts'
 import type { ServiceSecurity } from '../../ecosystem/service-guard.ts'
 import { KafkaError } from '../../protocol/index.ts'
@@ -17,7 +18,6 @@ import {
   tokenKeysFrom,
 } from '../../server/index.ts'
 import { HttpError, isSameSecret, peerNameOf, secureContextOptions } from '../../system/index.ts'
-import { createClientRuntime } from '../client-runtime.ts'
 
 const LOGIN_TIMEOUT_MS = 5 * SECOND_MS
 

@@ -1,4 +1,4 @@
-// Generated from broker/protocol/schema/records/partition-change-record.ts by scripts/generators/generate-protocol.ts; do not edit.
+// Generated from broker/protocol/schema/records/metadata/partition-change-record.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { RecordCodec } from '../codec.ts'
 import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'

@@ -1,4 +1,4 @@
-// Generated from broker/protocol/schema/records/producer-ids-record.ts by scripts/generators/generate-protocol.ts; do not edit.
+// Generated from broker/protocol/schema/records/metadata/producer-ids-record.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { RecordCodec } from '../codec.ts'
 import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'

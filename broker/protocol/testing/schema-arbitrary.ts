@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
-import { toInt64 } from '../../base/int64.ts'
 import { ZERO_UUID } from '../reader.ts'
 import { type Field, type Fields, parseVersionRange, type ScalarKind } from '../schema/schema-dsl.ts'
+import { toInt64 } from '../values/int64.ts'
 
 /**
  * Generates random messages from a schema, for a given message version. This file is independent of the codec

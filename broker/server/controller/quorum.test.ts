@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { assert } from '../../base/assert.ts'
-import { DiskError } from '../../base/disk.ts'
+import { DiskError } from '../../base/runtime/disk.ts'
 import { describeQuorum } from '../../protocol/generated/describe-quorum.ts'
 import { errorNameOf } from '../../protocol/kafka-error.ts'
 import { ClusterFixture } from '../../testing/cluster-fixture.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Int64 } from '../../base/int64.ts'
 import { DAY_MS } from '../../base/units.ts'
+import type { Int64 } from '../../protocol/values/int64.ts'
 import { GroupFixture, responseErrorName } from '../../testing/group-fixture.ts'
 import { OFFSETS_TOPIC } from './offsets-topic.ts'
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../base/clock.ts'
-import { writeInt64 } from '../../base/int64.ts'
 import { SeededRandom } from '../../base/random.ts'
 import { COMPRESSION_NAMES } from '../../protocol/compression/codec.ts'
 import { KafkaError } from '../../protocol/kafka-error.ts'
@@ -11,6 +10,7 @@ import {
   writeCrc,
 } from '../../protocol/record-batch.ts'
 import { type BatchInput, decodeRecords, encodeBatch } from '../../protocol/record-batch-records.ts'
+import { writeInt64 } from '../../protocol/values/int64.ts'
 import { listSeeds } from '../../testing/case-counts.ts'
 import { openTestLog, readAll } from '../../testing/log-fixture.ts'
 import type { LogConfig } from '../config/log-config.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../base/clock.ts'
 import { silentLogger } from '../../base/logger.ts'
-import type { NetworkConnection } from '../../base/network.ts'
+import type { NetworkConnection } from '../../base/runtime/network.ts'
 import { KafkaError } from '../../protocol/kafka-error.ts'
 import { MemoryNetwork } from '../../testing/memory-network.ts'
 import { type ConnectionLimits, Listener } from './listener.ts'

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { SLICE_MS } from '../../base/background-work.ts'
-import { BufferPool } from '../../base/buffer-pool.ts'
 import { ManualClock } from '../../base/clock.ts'
 import { silentLogger } from '../../base/logger.ts'
-import type { ConnectionHandler, NetworkConnection } from '../../base/network.ts'
+import type { ConnectionHandler, NetworkConnection } from '../../base/runtime/network.ts'
 import { withLengthPrefix } from '../../protocol/frame.ts'
 import { KafkaError } from '../../protocol/kafka-error.ts'
+import { BufferPool } from '../../protocol/values/buffer-pool.ts'
 import { type Response, ServerConnection } from './server-connection.ts'
 
 /** A connection whose client reads bytes only when the test calls `flush`. */

@@ -4,10 +4,9 @@
  */
 
 import { afterEach, describe, expect, it } from 'vitest'
-import { type BufferLease, BufferPool } from '../../base/buffer-pool.ts'
 import { silentLogger } from '../../base/logger.ts'
-import type { NetworkConnection } from '../../base/network.ts'
 import { SeededRandom } from '../../base/random.ts'
+import type { NetworkConnection } from '../../base/runtime/network.ts'
 import { KIB, MIB } from '../../base/units.ts'
 import { NEWEST_RELEASE } from '../../model/kafka-releases.ts'
 import { FrameAssembler, withLengthPrefix } from '../../protocol/frame.ts'
@@ -16,6 +15,7 @@ import { decodeResponseHeader, encodeRequestHeader } from '../../protocol/header
 import { Reader } from '../../protocol/reader.ts'
 import { splitBatches } from '../../protocol/record-batch.ts'
 import { encodeBatch } from '../../protocol/record-batch-records.ts'
+import { type BufferLease, BufferPool } from '../../protocol/values/buffer-pool.ts'
 import { Writer } from '../../protocol/writer.ts'
 import { tcpNetwork } from '../../system/runtime/node-network.ts'
 import { systemClock } from '../../system/runtime/system-clock.ts'

@@ -3,7 +3,7 @@
  * many records.
  */
 import { afterEach, describe, expect, it } from 'vitest'
-import { DiskError } from '../../base/disk.ts'
+import { DiskError } from '../../base/runtime/disk.ts'
 import { offsetForLeaderEpoch } from '../../protocol/generated/offset-for-leader-epoch.ts'
 import { errorNameOf } from '../../protocol/kafka-error.ts'
 import { ClusterFixture } from '../../testing/cluster-fixture.ts'

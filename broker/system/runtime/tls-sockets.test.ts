@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { silentLogger } from '../../base/logger.ts'
-import type { TlsIdentity } from '../../base/network.ts'
+import type { TlsIdentity } from '../../base/runtime/network.ts'
 import { createCertificateChain } from '../../testing/certificate-chain.ts'
 import { WAIT_TIMEOUT_MS } from '../../testing/time-limits.ts'
 import { HttpClient } from '../http/http-client.ts'

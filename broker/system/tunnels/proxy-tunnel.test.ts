@@ -1,7 +1,7 @@
 import http from 'node:http'
 import net, { type AddressInfo } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { ProxyServer } from '../../base/network.ts'
+import type { ProxyServer } from '../../base/runtime/network.ts'
 import { tcpNetwork } from '../runtime/node-network.ts'
 
 const echoServer = net.createServer((socket) => void socket.pipe(socket))

@@ -1,7 +1,7 @@
 /** A machine that runs a real broker or controller. Like the supervisor, it restarts a node that has stopped. */
 import { assert } from '../../base/assert.ts'
-import { DiskError } from '../../base/disk.ts'
 import { describeError } from '../../base/logger.ts'
+import { DiskError } from '../../base/runtime/disk.ts'
 import type { KafkaRelease } from '../../model/kafka-releases.ts'
 import { KafkaError } from '../../protocol/kafka-error.ts'
 import { startBrokerNode } from '../../server/node/broker-node.ts'

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { NetworkError } from '#broker/base/network'
+import { NetworkError } from '#broker/base/runtime/network'
 import { systemRuntime } from '#broker/system'
 import type { TestStep } from '#contract/types/connection-checks'
 import { PLAINTEXT_SETTINGS } from '../../testing/connections-fixture.ts'

@@ -1,7 +1,7 @@
 /** A simulated cluster of 3 to 60 real brokers with records, transactions and groups, and laptops that are 80 ms away from it. */
 
 import { delay } from '#broker/base/clock'
-import { type Network, NetworkError, type NetworkErrorCode } from '#broker/base/network'
+import { type Network, NetworkError, type NetworkErrorCode } from '#broker/base/runtime/network'
 import { KafkaClient } from '#broker/client'
 import { throwFirstError } from '#broker/client/failures'
 import { findUnhealthyPart } from '#broker/testing/simulation/checks/final-checks'

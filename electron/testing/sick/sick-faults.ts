@@ -1,6 +1,6 @@
 /** The ways in which a broker fails a laptop. */
 
-import type { NetworkErrorCode } from '#broker/base/network'
+import type { NetworkErrorCode } from '#broker/base/runtime/network'
 import { KafkaClient } from '#broker/client'
 import { BROKER_PORT } from '#broker/testing/simulation/scenario'
 import { isLaptop, type SickCluster } from './sick-cluster.ts'

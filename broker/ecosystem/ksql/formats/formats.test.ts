@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toInt64 } from '../../../base/int64.ts'
+import { toInt64 } from '../../../protocol/values/int64.ts'
 import {
   arrayOf,
   BIGINT,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { DiskError } from '../../../base/disk.ts'
 import { SeededRandom } from '../../../base/random.ts'
+import { DiskError } from '../../../base/runtime/disk.ts'
 import { CASE_STEP } from '../../../testing/case-counts.ts'
 import {
   appendKeyed,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../../base/clock.ts'
-import { DiskError } from '../../../base/disk.ts'
 import { SeededRandom } from '../../../base/random.ts'
+import { DiskError } from '../../../base/runtime/disk.ts'
 import { DAY_MS } from '../../../base/units.ts'
 import { KafkaError } from '../../../protocol/kafka-error.ts'
 import { splitBatches } from '../../../protocol/record-batch.ts'

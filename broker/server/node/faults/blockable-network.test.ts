@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../../base/clock.ts'
-import type { NetworkConnection, NetworkError } from '../../../base/network.ts'
+import type { NetworkConnection, NetworkError } from '../../../base/runtime/network.ts'
 import { MemoryNetwork } from '../../../testing/memory-network.ts'
 import { BlockableNetwork } from './blockable-network.ts'
 

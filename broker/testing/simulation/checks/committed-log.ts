@@ -3,10 +3,10 @@
  * that shares no logic with the broker's log. All replicas and all clients are compared with it.
  */
 import { assert } from '../../../base/assert.ts'
-import type { Int64 } from '../../../base/int64.ts'
 import { decodeMarker } from '../../../protocol/control-record.ts'
 import type { BatchHeader } from '../../../protocol/record-batch.ts'
 import { decodeRecords } from '../../../protocol/record-batch-records.ts'
+import type { Int64 } from '../../../protocol/values/int64.ts'
 import type { StoredBatch } from './read-batches.ts'
 
 /** A committed record. A record outside a transaction is `committed` from the start. */

@@ -1,4 +1,4 @@
-import { DiskError } from '../../../base/disk.ts'
+import { DiskError } from '../../../base/runtime/disk.ts'
 import { EVENTS, PARTITIONS } from '../scenario.ts'
 import type { SimulatedNode } from '../simulated-node.ts'
 import type { DiskChange, DiskFault } from '../world/simulated-disk.ts'

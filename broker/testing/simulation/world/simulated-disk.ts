@@ -1,5 +1,5 @@
 /** The disk of one machine. `MemoryDisk` stores the files and decides what survives a power failure. */
-import { type Disk, DiskError, type DiskFile } from '../../../base/disk.ts'
+import { type Disk, DiskError, type DiskFile } from '../../../base/runtime/disk.ts'
 import { MemoryDisk } from '../../memory-disk.ts'
 import type { SimulatedProcess } from './simulated-process.ts'
 

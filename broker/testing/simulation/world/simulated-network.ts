@@ -1,6 +1,6 @@
 import { unreachable } from '../../../base/assert.ts'
 import { delay } from '../../../base/clock.ts'
-import { type Network, type NetworkConnection, NetworkError } from '../../../base/network.ts'
+import { type Network, type NetworkConnection, NetworkError } from '../../../base/runtime/network.ts'
 import type { Dice } from './dice.ts'
 import type { Scheduler } from './scheduler.ts'
 import type { SimulatedProcess } from './simulated-process.ts'

@@ -1,6 +1,10 @@
 /** One end of a simulated TCP connection. Bytes arrive in order, but late and in arbitrary pieces. */
-import { type ConnectionHandler, type NetworkConnection, NetworkError } from '../../../base/network.ts'
-import { crc32c } from '../../../protocol/crc32c.ts'
+import {
+  type ConnectionHandler,
+  type NetworkConnection,
+  NetworkError,
+} from '../../../base/runtime/network.ts'
+import { crc32c } from '../../../protocol/values/crc32c.ts'
 import type { Dice } from './dice.ts'
 import type { Scheduler } from './scheduler.ts'
 import type { SimulatedProcess } from './simulated-process.ts'

@@ -1,5 +1,5 @@
-import { NetworkError } from '../../../base/network.ts'
-import type { ObjectStore } from '../../../base/object-store.ts'
+import { NetworkError } from '../../../base/runtime/network.ts'
+import type { ObjectStore } from '../../../base/runtime/object-store.ts'
 import { MemoryObjectStore } from '../../memory-object-store.ts'
 import type { SimulatedProcess } from './simulated-process.ts'
 

@@ -1,8 +1,0 @@
-import { type ClientAccess, createSecuredNetwork, type KafkaClientOptions } from '../client/index.ts'
-import { systemClock, systemRandom, tcpNetwork } from '../system/index.ts'
-
-/** Returns the runtime for a Kafka client. If `access` is null, the client uses neither TLS nor SASL. */
-export function createClientRuntime(access: ClientAccess | null): KafkaClientOptions['runtime'] {
-  const runtime = { clock: systemClock, random: systemRandom, network: tcpNetwork }
-  return access === null ? runtime : { ...runtime, network: createSecuredNetwork(runtime, access) }
-}
