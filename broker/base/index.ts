@@ -1,24 +1,8 @@
-export {
-  type Allocate,
-  allocateUnpooled,
-  type BufferLease,
-  BufferPool,
-  MIN_POOLED_BYTES,
-} from '../protocol/values/buffer-pool.ts'
-export {
-  addInt64,
-  clampInt64,
-  divideInt64,
-  type Int64,
-  int64FromJson,
-  int64ToJson,
-  maxInt64,
-  readClampedInt64,
-  readInt64,
-  subtractInt64,
-  toInt64,
-  writeInt64,
-} from '../protocol/values/int64.ts'
+/**
+ * Assertions, waiting, bounded collections, and the interfaces of the clock, random numbers and the log. It also runs in
+ * a browser.
+ */
+
 export { AssertionError, assert, assertNever, unreachable } from './assert.ts'
 export { collectInSlices, runInSlices, SLICE_MS } from './background-work.ts'
 export { backoffMs } from './backoff.ts'
@@ -54,24 +38,5 @@ export { type PartitionId, partitionKey, partitionName } from './partition-key.t
 export { percentEncode } from './percent-encode.ts'
 export { raceAbort } from './race-abort.ts'
 export { type Random, SeededRandom } from './random.ts'
-export { type Disk, DiskError, type DiskErrorCode, type DiskFile, type DiskSpace } from './runtime/disk.ts'
-export { ForwardingConnection } from './runtime/forwarding-connection.ts'
-export {
-  type ConnectionHandler,
-  type Network,
-  type NetworkConnection,
-  NetworkError,
-  type NetworkErrorCode,
-  type NetworkListener,
-  type PinnedCertificate,
-  type ProxyServer,
-  type ServerCertificate,
-  type TlsClientOptions,
-  type TlsIdentity,
-  type TlsServerOptions,
-  UnknownCertificateError,
-} from './runtime/network.ts'
-export { type ObjectStore, REMOTE_STORAGE_FOLDER } from './runtime/object-store.ts'
-export type { Runtime } from './runtime/runtime.ts'
 export { DAY_MS, GIB, HOUR_MS, KIB, LONG_BYTES, MIB, MINUTE_MS, SECOND_MS } from './units.ts'
 export { waitUntil, waitUntilSolved } from './wait-until.ts'

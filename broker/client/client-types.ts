@@ -1,6 +1,8 @@
 /** Shared types of the client. */
-import type { Int64, Logger, Runtime } from '../base/index.ts'
-import type { KafkaError } from '../protocol/index.ts'
+
+import type { Logger } from '../base/index.ts'
+import type { Runtime } from '../base/runtime/index.ts'
+import type { Int64, KafkaError } from '../protocol/index.ts'
 import type { BrokerStates } from './health/broker-states.ts'
 
 /** How to connect to a cluster. */

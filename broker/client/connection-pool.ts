@@ -3,7 +3,8 @@
  * group membership) use separate connections. A connection is identified by its broker and a name. The pool opens
  * connections on demand and removes closed connections.
  */
-import { describeError, NetworkError, type Runtime } from '../base/index.ts'
+import { describeError } from '../base/index.ts'
+import { NetworkError, type Runtime } from '../base/runtime/index.ts'
 import { KafkaError } from '../protocol/index.ts'
 import type { CallScope } from './call-scope.ts'
 import type { LinkPace } from './client-types.ts'

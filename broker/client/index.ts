@@ -1,3 +1,10 @@
+/**
+ * The clients of Kafka and of schema registries. The Kafka client uses only its `Runtime`, so that it runs in the
+ * simulation.
+ *
+ * An offset alone does not identify a record, because a restore reuses offsets (`records/log-marks.ts`).
+ */
+
 export { type ConnectAbility, describeKafkaLack, findConnectLack } from './abilities.ts'
 export { checkDrain, drainBroker } from './admin/drain-broker.ts'
 export { addUnlistedBrokers } from './admin/placement-admin.ts'
@@ -5,6 +12,7 @@ export { DEFAULT_CALL_TIMEOUT_MS } from './call-scope.ts'
 export { type AwsCredentialSource, describeAwsSource } from './connection/aws-credentials.ts'
 export type { AwsCredentials } from './connection/aws-token.ts'
 export { ClientConnection } from './connection/client-connection.ts'
+export { createClientRuntime } from './connection/client-runtime.ts'
 export { loadKerberos } from './connection/kerberos.ts'
 export { type OauthLogin, requestOauthToken } from './connection/oauth-token.ts'
 export { parseAddress } from './connection/parse-address.ts'

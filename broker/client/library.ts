@@ -1,4 +1,4 @@
-/** The public API of the Kafka client. Other folders import only this file. */
+/** The part of the Kafka client that the package exports. */
 
 export type * from './admin/admin.ts'
 export { getDynamicConfigs } from './admin/configs-admin.ts'

@@ -1,3 +1,11 @@
+/**
+ * What paths, texts, JSON and times mean in a record. This entry point also runs in a browser; `serde/` and `masking/`
+ * have their own.
+ *
+ * `ValueView` defines what a path means. A decoder may leave out the fields that a `FieldSelection` does not name, but
+ * it never follows a path itself.
+ */
+
 export {
   findJsonError,
   getJsonProperty,

@@ -1,7 +1,6 @@
 /** Gives each local cluster the lab for its applications. */
 
-import { createClientRuntime } from '../client/connection/client-runtime.ts'
-import { KafkaClient } from '../client/index.ts'
+import { createClientRuntime, KafkaClient } from '../client/index.ts'
 import type { ApplicationLab } from '../model/index.ts'
 import {
   counterFiles,

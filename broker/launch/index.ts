@@ -1,4 +1,11 @@
-export { createClientRuntime } from '../client/connection/client-runtime.ts'
+/**
+ * Starts a cluster with the parts of `ecosystem/`. `services/` has their threads, and gives each part its clock, network
+ * and disk.
+ *
+ * Each part opens its port when the cluster starts. Its thread starts at the first connection, or immediately if the
+ * part has stored work or was requested through the library.
+ */
+
 export { setLabAuditor } from './cluster-lab.ts'
 export {
   CONTAINER_LISTENER,

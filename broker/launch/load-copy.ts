@@ -3,9 +3,8 @@
  * brokers read the records from the file themselves.
  */
 
-import { int64FromJson, MIB, MINUTE_MS, waitUntilSolved } from '../base/index.ts'
-import { createClientRuntime } from '../client/connection/client-runtime.ts'
-import { DEFAULT_CONTEXT, KafkaClient, throwFirstError } from '../client/index.ts'
+import { MIB, MINUTE_MS, waitUntilSolved } from '../base/index.ts'
+import { createClientRuntime, DEFAULT_CONTEXT, KafkaClient, throwFirstError } from '../client/index.ts'
 import {
   createSchemasTopic,
   encodeChange,
@@ -14,7 +13,7 @@ import {
 } from '../ecosystem/registry/index.ts'
 import { WRITTEN_DURING_LOAD } from '../model/index.ts'
 import { metadata } from '../protocol/generated/metadata.ts'
-import { KafkaError } from '../protocol/index.ts'
+import { int64FromJson, KafkaError } from '../protocol/index.ts'
 import type { CopyFile, CopyManifest, CopyTask, LocalCluster } from '../server/index.ts'
 import { systemClock } from '../system/index.ts'
 import { internalAccessOf } from './internal-access.ts'

@@ -1,3 +1,8 @@
+/**
+ * The terms that the brokers, the API and the UI share, such as caveats, Kafka's releases and the observed applications.
+ * It also runs in a browser.
+ */
+
 export {
   ALLOWANCE_LABELS,
   MIRROR_ALLOWANCE_LABELS,

@@ -1,6 +1,6 @@
-import type { Int64 } from '../base/index.ts'
 import { decodeMarker } from './control-record.ts'
 import type { BatchHeader } from './record-batch.ts'
+import type { Int64 } from './values/int64.ts'
 
 /** An aborted transaction in one partition. It extends from `firstOffset` to the producer's next abort marker. */
 export interface AbortedTransaction {

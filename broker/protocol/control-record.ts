@@ -2,9 +2,10 @@
  * Control records: the markers that end a transaction in a partition. Source: Kafka's ControlRecordType,
  * EndTxnMarker.
  */
-import type { Int64 } from '../base/index.ts'
+
 import { type BatchHeader } from './record-batch.ts'
 import { encodeBatch, forEachRecord } from './record-batch-records.ts'
+import type { Int64 } from './values/int64.ts'
 
 /** The content of a transaction marker: the result of the transaction and the epoch of the coordinator. */
 export interface TransactionMarker {

@@ -1,5 +1,6 @@
-import { assert, type BufferLease, type BufferPool, MIB } from '../base/index.ts'
+import { assert, MIB } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
+import type { BufferLease, BufferPool } from './values/buffer-pool.ts'
 
 /**
  * Splits the bytes of a connection into frames. A frame is a 4-byte length, followed by the content.

@@ -1,3 +1,12 @@
+/**
+ * The Kafka protocol, without I/O: frames, record batches and compression. The codecs in `generated/` are made from
+ * `schema/`, and are imported by their file.
+ *
+ * - Check a length before you allocate memory. Each length field in a request is checked against the number of bytes
+ *   received.
+ * - Copy any bytes that must outlive the request. Decoded byte fields point into the request buffer, which is reused.
+ */
+
 export { type AbortedTransaction, AbortedTransactionFilter } from './aborted-transactions.ts'
 export type { AnyApiCodec, ApiCodec, MessageCodec, RecordCodec } from './codec.ts'
 export {
@@ -101,6 +110,27 @@ export {
   LATEST_TIMESTAMP,
   MAX_TIMESTAMP,
 } from './special-timestamps.ts'
+export {
+  type Allocate,
+  allocateUnpooled,
+  type BufferLease,
+  BufferPool,
+  MIN_POOLED_BYTES,
+} from './values/buffer-pool.ts'
 export { crc32c } from './values/crc32c.ts'
+export {
+  addInt64,
+  clampInt64,
+  divideInt64,
+  type Int64,
+  int64FromJson,
+  int64ToJson,
+  maxInt64,
+  readClampedInt64,
+  readInt64,
+  subtractInt64,
+  toInt64,
+  writeInt64,
+} from './values/int64.ts'
 export { encodeVersioned } from './versioned-value.ts'
 export { Writer } from './writer.ts'

@@ -4,7 +4,6 @@
  * converted to a v2 batch, so that readers know only one format. Source: KIP-31, KIP-32.
  */
 import zlib from 'node:zlib'
-import { type Int64, readClampedInt64, readInt64 } from '../base/index.ts'
 import { compressionNameById, decompress, MAX_DECOMPRESSED_BATCH_BYTES } from './compression/codec.ts'
 import { corruptRecordError } from './record.ts'
 import {
@@ -17,6 +16,7 @@ import {
   readBatchHeader,
 } from './record-batch.ts'
 import { BatchRecordReader, encodeBatch } from './record-batch-records.ts'
+import { type Int64, readClampedInt64, readInt64 } from './values/int64.ts'
 
 /** The offset, the length and the magic byte have the same positions as in a v2 batch. */
 const CRC_POSITION = 12

@@ -1,5 +1,5 @@
-import { type Int64, readClampedInt64, readInt64 } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
+import { type Int64, readClampedInt64, readInt64 } from './values/int64.ts'
 import { MAX_VARINT_BYTES, unzigzag } from './values/varint.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { assert, type Int64, maxInt64, subtractInt64, writeInt64 } from '../base/index.ts'
+import { assert } from '../base/index.ts'
 import {
   type CompressionName,
   compress,
@@ -33,6 +33,7 @@ import {
   writeCrc,
   writePartitionLeaderEpoch,
 } from './record-batch.ts'
+import { type Int64, maxInt64, subtractInt64, writeInt64 } from './values/int64.ts'
 
 /** Encodes and decodes the records of a batch. */
 

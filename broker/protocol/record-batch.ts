@@ -1,8 +1,8 @@
-import { type Int64, readClampedInt64, readInt64, writeInt64 } from '../base/index.ts'
 import { REJECTION_PHRASES } from '../model/index.ts'
 import { type CompressionName, compressionNameById } from './compression/codec.ts'
 import { KafkaError } from './kafka-error.ts'
 import { crc32c } from './values/crc32c.ts'
+import { type Int64, readClampedInt64, readInt64, writeInt64 } from './values/int64.ts'
 
 /**
  * Reads and validates the headers of record batches (format version 2), and writes the header fields that a broker

@@ -1,5 +1,5 @@
-import { addInt64, type Int64, toInt64 } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
+import { addInt64, type Int64, toInt64 } from './values/int64.ts'
 
 /**
  * Encodes and decodes one record of a batch: zigzag varints, key, value and headers. Every length field is checked

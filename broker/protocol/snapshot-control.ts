@@ -1,7 +1,8 @@
 /** Control records at the start and the end of a metadata snapshot. Source: Kafka's ControlRecordType, KIP-630. */
-import { writeInt64 } from '../base/index.ts'
+
 import type { BatchHeader } from './record-batch.ts'
 import { encodeBatch, forEachRecord } from './record-batch-records.ts'
+import { writeInt64 } from './values/int64.ts'
 
 /** The type of a snapshot control record. */
 export type SnapshotControlType = 'header' | 'footer'

@@ -1,5 +1,6 @@
-import { assert, type Int64, KIB, writeInt64 } from '../base/index.ts'
+import { assert, KIB } from '../base/index.ts'
 import { KafkaError } from './kafka-error.ts'
+import { type Int64, writeInt64 } from './values/int64.ts'
 import { unsignedVarintSize, zigzag } from './values/varint.ts'
 
 /**

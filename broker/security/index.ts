@@ -1,3 +1,5 @@
+/** ACLs and the authorizer, SASL mechanisms, certificates and key stores. Callers pass in the state of the cluster. */
+
 export { AccessControl, type AuditEvent, type AuditListener } from './access-control.ts'
 export {
   type Acl,

@@ -3,7 +3,7 @@
  * from the content, not from the file name.
  */
 import { createHash, createPrivateKey, timingSafeEqual, X509Certificate } from 'node:crypto'
-import type { TlsIdentity } from '../base/index.ts'
+import type { TlsIdentity } from '../base/runtime/index.ts'
 import { type Asn1, loadForge } from './forge.ts'
 
 /** The magic number at the start of a JKS file. Source: JavaKeyStore of the JDK. */

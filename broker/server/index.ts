@@ -1,3 +1,33 @@
+/**
+ * The brokers and controllers, and the supervisor that runs them (`cluster/`). These rules are easy to break:
+ *
+ * - Acknowledge after the write. Appends are synchronous writes to the page cache, so killing a node loses no
+ *   acknowledged record.
+ * - A failed write leaves no partial batch. The log is truncated to the last complete batch before the error is
+ *   returned.
+ * - Requests on a connection stay in order. Only Produce requests can run concurrently. Responses are sent in request
+ *   order.
+ * - Only `replay` changes the metadata image. All nodes apply the same records. Any other change would make their images
+ *   diverge.
+ * - A broker waits until it has replayed its own registration before it opens or deletes replicas. With older metadata,
+ *   it could delete a replica that it still hosts, or lead a partition whose records it has lost.
+ * - Only a clean shutdown in its last epoch keeps a broker eligible (KIP-966). Otherwise, a replica that has lost
+ *   records could be elected before a complete one.
+ * - Followers' fetches skip idle partitions. Call `endAllIdle` before a change that they must see.
+ * - A checkpoint may be behind its log, but never ahead of it. Otherwise, recovery would skip unsynced segments or
+ *   delete records.
+ * - A local segment of a tiered log is deleted only after its remote copy is recorded in a synced checkpoint.
+ * - Nodes use only their `Runtime`. Using the real clock or module-level state would make the simulation
+ *   non-deterministic.
+ * - A node's timeouts exclude the time during which it was not running (`node/running-clock.ts`). Measure them with
+ *   `after` or `monotonicMs`, which are also slower while the cluster rests (`docs/internals/rest.md`). Send heartbeats
+ *   from `every`, which follows the real clock.
+ * - A log directory belongs to a topic id, not to a name. A re-created topic has a new id. Only the reset of a test
+ *   cluster reuses an id, after every broker has deleted the old log.
+ * - Background work runs in slices of a few milliseconds (`broker/base/background-work.ts`): opening, compacting and
+ *   deleting logs, retention, and loading coordinators. Partitions that a request is waiting for have priority.
+ */
+
 export { createLab, forgetClients, observeTest } from './applications/control/create-lab.ts'
 export { Observers } from './applications/control/observers.ts'
 export type { OpenAuditor } from './applications/control/run-auditor.ts'

@@ -1,3 +1,13 @@
+/**
+ * The operating system: the real clock, network and disk, files, ports, HTTP, tunnels and threads.
+ *
+ * - Replace a file as a whole, with `files/replace-file.ts`. Its rename is retried while a virus scanner on Windows
+ *   holds the file.
+ * - A thread must feed Node's HTTP parsers through `ports/parser-gate.ts`, because terminating the thread would
+ *   otherwise abort the process.
+ * - Every thread releases unused memory while its load is low (`threads/trim-heap.ts`).
+ */
+
 export { DataDirectoryError, lockDirectory } from './files/directory-lock.ts'
 export { rename, renameSync } from './files/held-files.ts'
 export {

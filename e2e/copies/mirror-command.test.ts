@@ -1,6 +1,6 @@
 /** `loupe mirror` with a hub and two spokes, of which the hub and one spoke are secured. */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { fromJavaProperties, KafkaClient } from '#broker/client'
+import { createClientRuntime, fromJavaProperties, KafkaClient } from '#broker/client'
 import { encodeHeartbeat } from '#broker/ecosystem/connect/connectors/mirror/index'
 import { SOON } from '#broker/ecosystem/connect/testing/connect-fixture'
 import {
@@ -9,7 +9,7 @@ import {
   readContents,
   readRecords,
 } from '#broker/ecosystem/connect/testing/mirror-fixture'
-import { createClientRuntime, type RunningCluster } from '#broker/launch'
+import type { RunningCluster } from '#broker/launch'
 import { ALL_OPERATIONS, OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { startMirror } from './mirror-process.ts'

@@ -2,8 +2,7 @@
 
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { KafkaClient } from '#broker/client'
-import { createClientRuntime } from '#broker/launch'
+import { createClientRuntime, KafkaClient } from '#broker/client'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
 import { systemRuntime } from '#broker/system'
 import { startTestCluster } from '#broker/testing/start-test-cluster'

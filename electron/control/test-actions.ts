@@ -1,8 +1,8 @@
 /** The actions of the test control. Each checks its input, which comes from the library or from a route. */
 import { z } from 'zod'
 import { HOUR_MS } from '#broker/base'
-import { KafkaClient, throwFirstError } from '#broker/client'
-import { createClientRuntime, internalAccessOf, labOf } from '#broker/launch'
+import { createClientRuntime, KafkaClient, throwFirstError } from '#broker/client'
+import { internalAccessOf, labOf } from '#broker/launch'
 import { observeTest } from '#broker/server'
 import { AppError } from '#contract/errors'
 import { AUDIT_FIELDS } from '#contract/kafka/audit'

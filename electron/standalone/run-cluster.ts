@@ -7,10 +7,10 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { describeError } from '#broker/base'
+import { createClientRuntime } from '#broker/client'
 import {
   bootstrapOf,
   type ClusterServices,
-  createClientRuntime,
   type DeploymentReport,
   exposureWarnings,
   internalAccessOf,

@@ -6,7 +6,8 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { fieldsOf, REMOTE_STORAGE_FOLDER, silentLogger } from '#broker/base'
+import { fieldsOf, silentLogger } from '#broker/base'
+import { REMOTE_STORAGE_FOLDER } from '#broker/base/runtime'
 import { DataDirectoryError } from '#broker/system'
 import type { RemoteTier } from '#contract/types/remote-tier'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'

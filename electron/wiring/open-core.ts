@@ -2,7 +2,8 @@
 
 import path from 'node:path'
 import { type Clock, type DisposableStack, describeError, type Logger, MIB } from '#broker/base'
-import { createClientRuntime, type internalAccessOf } from '#broker/launch'
+import { createClientRuntime } from '#broker/client'
+import type { internalAccessOf } from '#broker/launch'
 import type { LocalCluster, PortChange } from '#broker/server'
 import { systemRuntime } from '#broker/system'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'

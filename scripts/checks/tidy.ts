@@ -127,7 +127,7 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
     pattern: /\bBigInt\(|\b(read|write)BigU?Int64/,
     allowedPaths:
-      /^broker\/(data\/(serde\/(model|values|json-text|avro)|json|text|time)|ecosystem\/streams\/serdes|ecosystem\/ksql\/(types|expressions))\/|^broker\/protocol\/(int64|record)[.]ts$|^broker\/(server\/config|ecosystem\/connect)\/|^electron\/(logic\/|services\/messages\/|engines\/(read\/|project\/shell\/arithmetic|copy\/transform\/script-rule))|\/(cel-message|cel-corrections|cel-decimals|vendor-frame|raw-protobuf|decoder-runtime)[.]ts$|^(contract|renderer|e2e|resources)\/|[.]test[.]tsx?$/,
+      /^broker\/(data\/(serde\/(model|values|json-text|avro)|json|text|time)|ecosystem\/streams\/serdes|ecosystem\/ksql\/(types|expressions))\/|^broker\/protocol\/(values\/int64|record)[.]ts$|^broker\/(server\/config|ecosystem\/connect)\/|^electron\/(logic\/|services\/messages\/|engines\/(read\/|project\/shell\/arithmetic|copy\/transform\/script-rule))|\/(cel-message|cel-corrections|cel-decimals|vendor-frame|raw-protobuf|decoder-runtime)[.]ts$|^(contract|renderer|e2e|resources)\/|[.]test[.]tsx?$/,
     suggestion:
       'use broker/protocol/values/int64.ts: it uses a bigint only for values that a number cannot hold exactly (ADR 4)',
   },

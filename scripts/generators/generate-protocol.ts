@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { globSync } from 'node:fs'
+import { join, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { assert } from '../../broker/base/assert.ts'
 import type { ApiSchema, MessageSchema } from '../../broker/protocol/schema/schema-dsl.ts'
@@ -50,9 +50,9 @@ async function loadSchemas<Schema extends ApiSchema | MessageSchema>(
   kind: Schema['kind'],
 ): Promise<LoadedSchema<Schema>[]> {
   const schemas: LoadedSchema<Schema>[] = []
-  const names = readdirSync(join(root, folder)).filter((name) => name.endsWith('.ts'))
+  const names = globSync(kind === 'api' ? '*.ts' : '**/*.ts', { cwd: join(root, folder) })
   for (const name of names.sort()) {
-    const schemaPath = `${folder}/${name}`
+    const schemaPath = `${folder}/${name.replaceAll(sep, '/')}`
     const moduleExports: Record<string, unknown> = await import(pathToFileURL(join(root, schemaPath)).href)
     for (const [exportName, value] of Object.entries(moduleExports)) {
       if (!isSchema<Schema>(value, kind)) continue
@@ -186,7 +186,7 @@ function renderFile(schemaPath: string, parts: readonly string[]): string {
   const constants = isUsedInBody('EMPTY_BYTES') ? ['', 'const EMPTY_BYTES = Buffer.alloc(0)'] : []
   return [
     `// Generated from ${schemaPath} by scripts/generators/generate-protocol.ts; do not edit.`,
-    ...importLine(['type Int64'], '../../base/int64'),
+    ...importLine(['type Int64'], '../values/int64'),
     ...importLine(['type ApiCodec', 'type RecordCodec'], '../codec'),
     ...importLine(['unsupportedNull', 'unsupportedField', 'checkVersion'], '../codec-support'),
     ...importLine(['type Reader', 'type Uuid', 'ZERO_UUID'], '../reader'),

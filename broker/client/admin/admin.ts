@@ -4,9 +4,9 @@
  * for that item has an `error`. If the whole request fails, the method rejects with a `KafkaError`. A method without
  * per-item results rejects on any error.
  */
-import type { Int64 } from '../../base/index.ts'
+
 import { type DescribeClientQuotasResponseEntry } from '../../protocol/generated/describe-client-quotas.ts'
-import type { KafkaError } from '../../protocol/index.ts'
+import type { Int64, KafkaError } from '../../protocol/index.ts'
 import type { Acl, ScramName } from '../../security/index.ts'
 import type {
   BrokerAddress,

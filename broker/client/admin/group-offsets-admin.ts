@@ -1,8 +1,9 @@
 /** Reads, changes and deletes the committed offsets of groups. */
-import { type Int64, partitionKey } from '../../base/index.ts'
+
+import { partitionKey } from '../../base/index.ts'
 import { offsetDelete } from '../../protocol/generated/offset-delete.ts'
 import { offsetFetch } from '../../protocol/generated/offset-fetch.ts'
-import { KafkaError } from '../../protocol/index.ts'
+import { type Int64, KafkaError } from '../../protocol/index.ts'
 import { findKafkaLack } from '../abilities.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'

@@ -1,7 +1,8 @@
-import { type Int64, partitionKey } from '../../base/index.ts'
+import { partitionKey } from '../../base/index.ts'
 import { listOffsets as listOffsetsApi } from '../../protocol/generated/list-offsets.ts'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
+  type Int64,
   KafkaError,
   LATEST_TIERED_TIMESTAMP,
   MAX_TIMESTAMP,

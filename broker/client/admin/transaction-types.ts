@@ -1,6 +1,5 @@
 /** The results and arguments of the admin client's methods for transactions and producers. */
-import type { Int64 } from '../../base/index.ts'
-import type { KafkaError } from '../../protocol/index.ts'
+import type { Int64, KafkaError } from '../../protocol/index.ts'
 import type { TopicPartition } from '../client-types.ts'
 
 /**

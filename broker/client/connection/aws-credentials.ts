@@ -3,7 +3,8 @@
  * credential process), the SDK's default chain, and an assumed role. The SDK is loaded on first use.
  */
 
-import { BoundedCache, describeError, MINUTE_MS, NetworkError, SECOND_MS } from '../../base/index.ts'
+import { BoundedCache, describeError, MINUTE_MS, SECOND_MS } from '../../base/index.ts'
+import { NetworkError } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 import type { AwsCredentials } from './aws-token.ts'
 

@@ -8,17 +8,12 @@
  * (`buffers`), the connection reuses this memory for the next response. In that case, read the byte fields before you
  * send the next request.
  */
-import {
-  assert,
-  type BufferPool,
-  MIB,
-  type NetworkConnection,
-  type NetworkError,
-  type Runtime,
-} from '../../base/index.ts'
+import { assert, MIB } from '../../base/index.ts'
+import type { NetworkConnection, NetworkError, Runtime } from '../../base/runtime/index.ts'
 import {
   type ApiCodec,
   type ApiHeaderInfo,
+  type BufferPool,
   decodeResponseHeader,
   encodeRequestHeader,
   FrameAssembler,

@@ -1,5 +1,6 @@
 /** Gets the token of a SASL login with OAUTHBEARER. */
-import { type Clock, HOUR_MS, type Network, SECOND_MS } from '../../base/index.ts'
+import { type Clock, HOUR_MS, SECOND_MS } from '../../base/index.ts'
+import type { Network } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 import {
   type AccessToken,

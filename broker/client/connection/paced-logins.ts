@@ -2,7 +2,8 @@
  * Paces the logins to a broker that limits its rate of new connections. Amazon MSK allows four a second on its smallest
  * brokers with IAM, and reports more as a failed login. Such a refusal says nothing about the credentials.
  */
-import { type Clock, delay, type Network, NetworkError } from '../../base/index.ts'
+import { type Clock, delay } from '../../base/index.ts'
+import { type Network, NetworkError } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 
 const LOGIN_INTERVAL_MS = 300

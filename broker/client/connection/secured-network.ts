@@ -3,8 +3,8 @@
  * secured cluster use this wrapper, so that no other code needs to know the credentials.
  */
 
+import type { Clock } from '../../base/index.ts'
 import {
-  type Clock,
   type ConnectionHandler,
   ForwardingConnection,
   type Network,
@@ -12,7 +12,7 @@ import {
   NetworkError,
   type ProxyServer,
   type TlsClientOptions,
-} from '../../base/index.ts'
+} from '../../base/runtime/index.ts'
 import { saslAuthenticate } from '../../protocol/generated/sasl-authenticate.ts'
 import { saslHandshake } from '../../protocol/generated/sasl-handshake.ts'
 import { errorNameOf, KafkaError } from '../../protocol/index.ts'

@@ -2,9 +2,10 @@
  * Finds the start positions of a consumer: the committed offset or, if the group has no committed offset, the
  * start or end of the partition, or the first record at or after a time.
  */
-import { clampInt64, partitionKey } from '../../base/index.ts'
+
+import { partitionKey } from '../../base/index.ts'
 import { offsetFetch } from '../../protocol/generated/offset-fetch.ts'
-import { EARLIEST_TIMESTAMP, KafkaError, LATEST_TIMESTAMP } from '../../protocol/index.ts'
+import { clampInt64, EARLIEST_TIMESTAMP, KafkaError, LATEST_TIMESTAMP } from '../../protocol/index.ts'
 import type { OffsetResult } from '../admin/admin.ts'
 import { listOffsets } from '../admin/offsets-admin.ts'
 import type { CallScope } from '../call-scope.ts'

@@ -6,15 +6,8 @@
  * slow or dropped VPN, a cluster of one broker and a request that merely takes long give no finding, and wait as long as their
  * timeouts allow. At least one broker is always without a finding.
  */
-import {
-  backoffMs,
-  type CancelTimer,
-  delay,
-  describeError,
-  NetworkError,
-  type NetworkErrorCode,
-  type Runtime,
-} from '../../base/index.ts'
+import { backoffMs, type CancelTimer, delay, describeError } from '../../base/index.ts'
+import { NetworkError, type NetworkErrorCode, type Runtime } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 import type { BrokerAddress } from '../client-types.ts'
 import { LoginRefusedError, SilentBrokerError, UnreachableError } from '../failures.ts'

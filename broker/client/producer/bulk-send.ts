@@ -3,8 +3,8 @@
  * buffer, so each record costs only one small object. A full batch of `PackedRecords` counts as one.
  */
 
-import { assert, type Int64 } from '../../base/index.ts'
-import { KafkaError, type RecordInput } from '../../protocol/index.ts'
+import { assert } from '../../base/index.ts'
+import { type Int64, KafkaError, type RecordInput } from '../../protocol/index.ts'
 import { type PackedBatch, PackedRecords } from './packed-records.ts'
 import {
   normalizeTimestamp,

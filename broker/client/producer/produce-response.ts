@@ -1,6 +1,6 @@
-import { type Int64, partitionKey } from '../../base/index.ts'
+import { partitionKey } from '../../base/index.ts'
 import type { ProduceResponse, ProduceResponsePartition } from '../../protocol/generated/produce.ts'
-import { KafkaError } from '../../protocol/index.ts'
+import { type Int64, KafkaError } from '../../protocol/index.ts'
 import { errorFromCode } from '../failures.ts'
 import type { ProducerBatch } from './producer-batch.ts'
 

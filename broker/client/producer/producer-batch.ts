@@ -1,10 +1,12 @@
-import { assert, type Int64, KIB, toInt64 } from '../../base/index.ts'
+import { assert, KIB } from '../../base/index.ts'
 import {
   type CompressionName,
   type EncodedRecords,
   encodeBatch,
   finishBatch,
+  type Int64,
   type RecordInput,
+  toInt64,
 } from '../../protocol/index.ts'
 import type { SentRecord } from './producer-types.ts'
 

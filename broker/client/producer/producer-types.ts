@@ -1,5 +1,4 @@
-import type { Int64 } from '../../base/index.ts'
-import type { CompressionName } from '../../protocol/index.ts'
+import type { CompressionName, Int64 } from '../../protocol/index.ts'
 import type { OffsetToCommit } from '../admin/admin.ts'
 import type { CallOptions } from '../client-types.ts'
 import type { CommittingMember } from '../consumer/commit-offsets.ts'

@@ -2,12 +2,15 @@
  * Passes fetched records to a producer as bytes, without an object for each. Only the length, the offset and the time
  * of a record are written again, so the source's gaps, timestamp type and batch sizes do not reach the target.
  */
-import { assert, type Int64, MIB, maxInt64, subtractInt64 } from '../../base/index.ts'
+import { assert, MIB } from '../../base/index.ts'
 import {
   BATCH_HEADER_BYTES,
+  type Int64,
+  maxInt64,
   RecordCursor,
   type RecordView,
   recordBodySize,
+  subtractInt64,
   varintSize,
   writeRecord,
   writeVarint,

@@ -1,6 +1,7 @@
 /** Maps `security.protocol`, `sasl.*` and `ssl.*` to the settings of a secured network. */
 
-import { describeError, type TlsClientOptions } from '../../base/index.ts'
+import { describeError } from '../../base/index.ts'
+import type { TlsClientOptions } from '../../base/runtime/index.ts'
 import { splitJaas } from '../../data/index.ts'
 import { type OauthSources, readExtensions, readOauthSettings } from '../../model/index.ts'
 import { KeyStoreError, readKeyStore, readTrustStore } from '../../security/index.ts'

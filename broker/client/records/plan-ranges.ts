@@ -1,5 +1,4 @@
-import type { Int64 } from '../../base/index.ts'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../protocol/index.ts'
+import { EARLIEST_TIMESTAMP, type Int64, LATEST_TIMESTAMP } from '../../protocol/index.ts'
 import type { CallOptions, Isolation, TopicMetadata } from '../client-types.ts'
 import type { RecordSource } from './reader-options.ts'
 

@@ -57,7 +57,7 @@ export interface IdLookup {
   readonly signal?: AbortSignal | undefined
 }
 
-interface Definition extends Omit<SchemaText, 'references'> {
+export interface Definition extends Omit<SchemaText, 'references'> {
   /** The names by which this schema refers to others. */
   readonly imports: string[]
   readonly metadata?: unknown

@@ -1,3 +1,10 @@
+/**
+ * Converts keys, values and headers to text and to Connect's data model, without I/O. Callers pass in the schemas.
+ *
+ * A decoder shows what bytes and `Any` contain (`inner-bytes.ts`, ADR 43). Give the masker the decoded payload and not
+ * only its text, because the payload lists the binary parts.
+ */
+
 export { lookInsideBytes } from './avro/avro-bytes.ts'
 export { openAvroCodec, parseAvroSchema, toAvroJson } from './avro/avro-codec.ts'
 export {

@@ -1,6 +1,7 @@
 /** The errors of connectors, converters and transforms. Their names follow those of Kafka Connect's exceptions. */
 
-import { describeError, fieldsOf, NetworkError } from '../../base/index.ts'
+import { describeError, fieldsOf } from '../../base/index.ts'
+import { NetworkError } from '../../base/runtime/index.ts'
 import { PayloadError, quoteForeign } from '../../data/index.ts'
 import { ConnectError } from '../../data/serde/index.ts'
 import { KafkaError } from '../../protocol/index.ts'

@@ -5,6 +5,11 @@
  * `plugin.ts` is the interface of all plugins, and `catalog.ts` lists them. Java connectors run in a standalone JVM
  * (`java/`, `system/java/`), while Loupe's worker owns their configs and offsets. Mirroring is in
  * `connectors/mirror/`, and `broker/launch/run-mirror.ts` runs a MirrorMaker 2 file.
+ *
+ * - A connector never drops data silently. It throws, or calls `reject` or `warn` on its context.
+ * - A translated group offset may be behind, but never ahead. Otherwise, the group would skip records after a fail-over.
+ * - Every difference from Java's Connect is either fixed or listed in `checks/java-differences.ts`, which drives the
+ *   warnings, Export and the comparison with Java.
  */
 export { type ConfigRemark, checkConfig, toPortableConfig } from './checks/check-config.ts'
 export { type Addition, completeConfig, type PlannedObjects, withPlanned } from './checks/complete-config.ts'

@@ -1,7 +1,9 @@
 /** The interface of connectors, converters, transforms and predicates. Built-in plugins and those of users share it. */
-import type { Clock, Int64, Network, Random } from '../../base/index.ts'
+import type { Clock, Random } from '../../base/index.ts'
+import type { Network } from '../../base/runtime/index.ts'
 import type { BatchRecord, KafkaClient, MappedProperties, PackedRecords } from '../../client/index.ts'
 import type { Data } from '../../data/serde/index.ts'
+import type { Int64 } from '../../protocol/index.ts'
 import type { HttpEndpoint } from '../../system/index.ts'
 import type { Config, SettingDefinition, Settings } from './settings.ts'
 

@@ -1,3 +1,5 @@
+/** What `launch/` needs to run Connect. */
+
 export { readMirrorFile } from './connectors/mirror/mirror-file.ts'
 export { withAllowances } from './connectors/mirror/mirror-problem.ts'
 export { type FlowHost, runFlows } from './connectors/mirror/run-flows.ts'

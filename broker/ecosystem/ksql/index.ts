@@ -5,6 +5,8 @@
  * without I/O, and `server/` runs the queries on a cluster, all in one thread. `debug/` explains a running query, and
  * replays records in memory for a dry run. `flink/` translates a query to Flink SQL. For a remote connection,
  * `electron/services/ksql/` starts a server, or sends the statements to Flink or ksqlDB.
+ *
+ * The steps of a query are named after their clause, not their position. Stores and internal topics carry these names.
  */
 export type { FlinkTarget } from './flink/flink-target.ts'
 export type { Query, Span } from './language/ast.ts'

@@ -1,2 +1,4 @@
+/** What `launch/` needs to run streaming SQL. */
+
 export { openKsql } from './server/open-ksql.ts'
 export type { ServerOptions } from './server/server-options.ts'

@@ -1,1 +1,3 @@
+/** What `launch/` needs to run the schema registry. */
+
 export { openRegistry } from './open-registry.ts'

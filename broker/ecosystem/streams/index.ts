@@ -3,6 +3,8 @@
  *
  * Tasks (`task/`) are synchronous, and only `runner/` talks to the cluster. `broker/streams-library.ts` is the
  * released API.
+ *
+ * A store equals its changelog plus the uncommitted changes. After a failed transaction, it rolls back.
  */
 export type * from './dsl/dsl-types.ts'
 export type * from './dsl/options.ts'

@@ -1,7 +1,7 @@
 /** The entry point of a Connect job, as a thread or as a process. The first message is the job, and later ones change a note or stop it. */
 
 import { parentPort } from 'node:worker_threads'
-import { createClientRuntime } from '../../client/connection/client-runtime.ts'
+import { createClientRuntime } from '../../client/index.ts'
 import {
   applyNote,
   type Job,

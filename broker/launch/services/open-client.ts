@@ -1,5 +1,4 @@
-import { createClientRuntime } from '../../client/connection/client-runtime.ts'
-import { KafkaClient } from '../../client/index.ts'
+import { createClientRuntime, KafkaClient } from '../../client/index.ts'
 import type { OpenClient } from '../../ecosystem/connect/server.ts'
 
 /** Creates a client for the cluster that Java properties describe. */

@@ -1,7 +1,6 @@
 /** Turns the `Authorization` header of a caller of the REST proxy into logins at the brokers. */
 
-import { createClientRuntime } from '../../client/connection/client-runtime.ts'
-import { type ClientAccess, RegistryClient, type SaslLogin } from '../../client/index.ts'
+import { type ClientAccess, createClientRuntime, RegistryClient, type SaslLogin } from '../../client/index.ts'
 import { type FindLogins, type Login, ProxyError } from '../../ecosystem/rest-proxy/server.ts'
 import type { ServiceContext } from '../../ecosystem/service.ts'
 import { readTlsIdentity, securitySettingsFrom } from '../../server/index.ts'

@@ -2,7 +2,7 @@
 import { subscribe } from 'node:diagnostics_channel'
 import type { MessagePort } from 'node:worker_threads'
 import { createLogger, fieldsOf } from '../../base/index.ts'
-import { createClientRuntime } from '../../client/connection/client-runtime.ts'
+import { createClientRuntime } from '../../client/index.ts'
 import type { WorkerOptions } from '../../ecosystem/connect/server.ts'
 import type { ServerOptions } from '../../ecosystem/ksql/server.ts'
 import type { ProxyOptions } from '../../ecosystem/rest-proxy/server.ts'

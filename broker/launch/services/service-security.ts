@@ -1,9 +1,9 @@
 /** Authenticates clients of a service with the passwords, tokens and certificates that the brokers accept. */
 
 import tls from 'node:tls'
-import { describeError, NetworkError, SECOND_MS } from '../../base/index.ts'
-import { createClientRuntime } from '../../client/connection/client-runtime.ts'
-import { type ClientAccess, parseAddress } from '../../client/index.ts'
+import { describeError, SECOND_MS } from '../../base/index.ts'
+import { NetworkError } from '../../base/runtime/index.ts'
+import { type ClientAccess, createClientRuntime, parseAddress } from '../../client/index.ts'
 import type { ServiceSecurity } from '../../ecosystem/service-guard.ts'
 import { KafkaError } from '../../protocol/index.ts'
 import { oauthBearerMechanism, parsePrincipalMapping } from '../../security/index.ts'

@@ -1,5 +1,5 @@
 // Generated from broker/protocol/schema/38-create-delegation-token.ts by scripts/generators/generate-protocol.ts; do not edit.
-import type { Int64 } from '../../base/index.ts'
+import type { Int64 } from '../values/int64.ts'
 import type { ApiCodec } from '../codec.ts'
 import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'

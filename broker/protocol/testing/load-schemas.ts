@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs'
+import { globSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { AnyApiCodec, RecordCodec } from '../codec.ts'
@@ -7,7 +7,7 @@ import type { ApiSchema, MessageSchema } from '../schema/schema-dsl.ts'
 
 /** Loads the message schemas of the Kafka protocol and their generated codecs. */
 
-const WIRE_FOLDER = join(import.meta.dirname, '..')
+const PROTOCOL_FOLDER = join(import.meta.dirname, '..')
 
 /** Returns the schema and the codec of every API, ordered by API key. */
 export async function loadApis(): Promise<{ schema: ApiSchema; codec: AnyApiCodec }[]> {
@@ -38,9 +38,11 @@ export async function loadMessages(): Promise<
 
 async function importAllExports(folder: string): Promise<unknown[]> {
   const values: unknown[] = []
-  const fileNames = readdirSync(join(WIRE_FOLDER, folder)).filter((name) => name.endsWith('.ts'))
+  const fileNames = globSync('**/*.ts', { cwd: join(PROTOCOL_FOLDER, folder) })
   for (const name of fileNames.sort()) {
-    const module: Record<string, unknown> = await import(pathToFileURL(join(WIRE_FOLDER, folder, name)).href)
+    const module: Record<string, unknown> = await import(
+      pathToFileURL(join(PROTOCOL_FOLDER, folder, name)).href
+    )
     values.push(...Object.values(module))
   }
   return values

@@ -7,8 +7,7 @@
  * not cleared: overwrite all bytes that you use. If a lease is never released, the garbage collector frees its
  * memory.
  */
-import { assert } from '../../base/assert.ts'
-import { KIB, MIB } from '../../base/units.ts'
+import { assert, KIB, MIB } from '../../base/index.ts'
 
 /** Maximum total size of the free buffers. The pool drops free buffers that exceed this limit. */
 const DEFAULT_POOL_BYTES = 32 * MIB

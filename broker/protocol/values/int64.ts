@@ -1,4 +1,4 @@
-import { assert } from '../../base/assert.ts'
+import { assert } from '../../base/index.ts'
 
 /**
  * An exact signed 64-bit integer: a `number` if it is a safe integer, otherwise a `bigint`. Each value has only one

@@ -6,7 +6,8 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { describeError, REMOTE_STORAGE_FOLDER } from '../../base/index.ts'
+import { describeError } from '../../base/index.ts'
+import { REMOTE_STORAGE_FOLDER } from '../../base/runtime/index.ts'
 import {
   CONSUMER_POSITIONS_FILE,
   type ConsumerPositions,

@@ -1,5 +1,6 @@
 /** The security settings that the supervisor sends to its nodes. */
-import { isWildcardAddress, type TlsServerOptions } from '../../base/index.ts'
+import { isWildcardAddress } from '../../base/index.ts'
+import type { TlsServerOptions } from '../../base/runtime/index.ts'
 
 /** The security protocols of a listener, as in Kafka's `security.protocol`. */
 export const SECURITY_PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const

@@ -6,15 +6,8 @@
  */
 
 import pLimit from 'p-limit'
-import {
-  assert,
-  type CancelTimer,
-  describeError,
-  HOUR_MS,
-  type Logger,
-  type Runtime,
-  SECOND_MS,
-} from '../../base/index.ts'
+import { assert, type CancelTimer, describeError, HOUR_MS, type Logger, SECOND_MS } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import type { ConsumerPositions, KafkaRelease } from '../../model/index.ts'
 import type { UserScramCredentialRecord } from '../../protocol/generated/user-scram-credential-record.ts'
 import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'

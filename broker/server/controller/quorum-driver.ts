@@ -17,9 +17,9 @@ import {
   describeError,
   type Logger,
   MIB,
-  type Runtime,
   SECOND_MS,
 } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import {

@@ -2,7 +2,8 @@
  * The snapshot files in the directory of the metadata log. Their names are the same as in Kafka: `<end
  * offset>-<epoch>.checkpoint`. Files are written atomically. A corrupt snapshot is ignored but not deleted.
  */
-import { assert, type Disk, describeError, type Logger } from '../../base/index.ts'
+import { assert, describeError, type Logger } from '../../base/index.ts'
+import type { Disk } from '../../base/runtime/index.ts'
 import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import { wrapDiskErrors } from '../log/storage-error.ts'
 import { decodeSnapshot, MAX_SNAPSHOT_BYTES, type SnapshotId } from '../metadata/snapshot-format.ts'

@@ -1,8 +1,8 @@
 /** Creates, renews and expires delegation tokens. Source: DelegationTokenControlManager. */
-import { clampInt64, type Int64 } from '../../base/index.ts'
+
 import type { CreateDelegationTokenRequest } from '../../protocol/generated/create-delegation-token.ts'
 import type { DelegationTokenRecord } from '../../protocol/generated/delegation-token-record.ts'
-import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
+import { clampInt64, type Int64, KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import { isTokenValid, tokenHmac } from '../../security/index.ts'
 import type { DelegationTokenSettings } from '../config/security-settings.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'

@@ -2,7 +2,7 @@
  * The file `quorum-state` contains the epoch and the vote of a voter, as JSON in Kafka's format. Each write is flushed
  * to disk.
  */
-import type { Disk } from '../../base/index.ts'
+import type { Disk } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 import type { ElectionState } from '../raft/raft.ts'
 

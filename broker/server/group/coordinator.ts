@@ -3,7 +3,8 @@
  * offsets and the offsets of deleted topics.
  */
 
-import { describeError, type Int64, type Logger, type Runtime } from '../../base/index.ts'
+import { describeError, type Logger } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import type { ConsumerPositions } from '../../model/index.ts'
 import type { ConsumerGroupDescribeResponseGroupInput } from '../../protocol/generated/consumer-group-describe.ts'
 import type {
@@ -19,7 +20,7 @@ import type {
 } from '../../protocol/generated/share-group-heartbeat.ts'
 import { type StreamsGroupHeartbeatRequest } from '../../protocol/generated/streams-group-heartbeat.ts'
 import type { SyncGroupRequest } from '../../protocol/generated/sync-group.ts'
-import { type ErrorName, KafkaError } from '../../protocol/index.ts'
+import { type ErrorName, type Int64, KafkaError } from '../../protocol/index.ts'
 import type { BrokerGroupSettings } from '../config/broker-settings.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'

@@ -2,8 +2,7 @@
  * Decides how to respond to requests about committed offsets. The functions return records and results, and
  * have no side effects.
  */
-import type { Int64 } from '../../base/index.ts'
-import { type ErrorName, errorCode, ZERO_UUID } from '../../protocol/index.ts'
+import { type ErrorName, errorCode, type Int64, ZERO_UUID } from '../../protocol/index.ts'
 import { MAX_GROUP_OFFSETS } from './limits.ts'
 import type { OffsetKey, TopicOffsets } from './offset-table.ts'
 import { type ClassicGroupOrOffsetRecord, NO_EXPIRY, type StoredOffset } from './records.ts'

@@ -1,5 +1,5 @@
 /** The records of `__consumer_offsets`. */
-import type { Int64 } from '../../base/index.ts'
+
 import type { GroupMetadataValue } from '../../protocol/generated/group-metadata-value.ts'
 import { type OffsetCommitValue, offsetCommitValue } from '../../protocol/generated/offset-commit-value.ts'
 import {
@@ -11,6 +11,7 @@ import {
   encodeGroupMetadataValue,
   encodeOffsetCommitValue,
   encodeVersioned,
+  type Int64,
   Reader,
   type RecordInput,
 } from '../../protocol/index.ts'

@@ -4,7 +4,8 @@
  * groups.
  */
 
-import { assert, assertNever, type Int64 } from '../../base/index.ts'
+import { assert, assertNever } from '../../base/index.ts'
+import type { Int64 } from '../../protocol/index.ts'
 import { type OffsetKey, OffsetTable } from './offset-table.ts'
 import type { ClassicGroupOrOffsetRecord, StoredGroup, StoredOffset } from './records.ts'
 

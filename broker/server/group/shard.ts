@@ -4,9 +4,9 @@
  * committed.
  */
 
-import { assert, type Int64 } from '../../base/index.ts'
+import { assert } from '../../base/index.ts'
 import type { ConsumerPositions } from '../../model/index.ts'
-import { type BatchHeader, KafkaError, type TransactionMarker } from '../../protocol/index.ts'
+import { type BatchHeader, type Int64, KafkaError, type TransactionMarker } from '../../protocol/index.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
 import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
 import type { ShareStateStore } from '../share/state-store.ts'

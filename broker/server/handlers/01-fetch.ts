@@ -1,6 +1,6 @@
-import { type BufferLease, delay, MIB } from '../../base/index.ts'
+import { delay, MIB } from '../../base/index.ts'
 import { type FetchRequest, type FetchResponseInput, fetch } from '../../protocol/generated/fetch.ts'
-import { errorCode } from '../../protocol/index.ts'
+import { type BufferLease, errorCode } from '../../protocol/index.ts'
 import type { IsolationLevel, Partition } from '../replication/partition.ts'
 import { PartitionReaders } from '../replication/partition-readers.ts'
 import {

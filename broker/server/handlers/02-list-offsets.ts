@@ -1,4 +1,3 @@
-import type { Int64 } from '../../base/index.ts'
 import {
   type ListOffsetsRequest,
   type ListOffsetsRequestPartition,
@@ -10,6 +9,7 @@ import {
   EARLIEST_TIMESTAMP,
   type ErrorName,
   errorCode,
+  type Int64,
   KafkaError,
   LATEST_TIERED_TIMESTAMP,
   LATEST_TIMESTAMP,

@@ -1,6 +1,5 @@
-import { clampInt64 } from '../../base/index.ts'
 import { type TxnOffsetCommitRequest, txnOffsetCommit } from '../../protocol/generated/txn-offset-commit.ts'
-import { type ErrorName, errorCode, KafkaError } from '../../protocol/index.ts'
+import { clampInt64, type ErrorName, errorCode, KafkaError } from '../../protocol/index.ts'
 import type { CommittingClient } from '../group/restore-refusal.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
 import { OFFSETS_TOPIC } from './internal-topics.ts'

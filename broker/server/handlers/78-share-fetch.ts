@@ -1,11 +1,11 @@
-import { type BufferLease, MIB } from '../../base/index.ts'
+import { MIB } from '../../base/index.ts'
 import {
   type ShareFetchRequest,
   type ShareFetchResponseInput,
   type ShareFetchResponsePartitionDataInput,
   shareFetch,
 } from '../../protocol/generated/share-fetch.ts'
-import { KafkaError } from '../../protocol/index.ts'
+import { type BufferLease, KafkaError } from '../../protocol/index.ts'
 import type { ShareFetchResult } from '../share/share-fetch.ts'
 import { NO_RECORDS } from '../share/share-partition.ts'
 import type { AcknowledgeResult } from '../share/share-service.ts'

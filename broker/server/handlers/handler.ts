@@ -2,9 +2,9 @@
  * The types of request handlers. A handler validates a request, calls a service and creates the response.
  * Handlers are stateless. State and algorithms belong in `replication`, `group` and `controller`.
  */
-import type { BufferPool } from '../../base/index.ts'
+
 import { answersRemovedVersions, type KafkaRelease, type VersionRange } from '../../model/index.ts'
-import type { AnyApiCodec, ApiCodec, KafkaError } from '../../protocol/index.ts'
+import type { AnyApiCodec, ApiCodec, BufferPool, KafkaError } from '../../protocol/index.ts'
 import type { Principal, Session } from './session.ts'
 
 /** The context of a request: everything except its body. */

@@ -1,6 +1,7 @@
 /** The services that handlers of a broker use. `node/broker-components.ts` creates them. */
 
-import type { Logger, Runtime } from '../../base/index.ts'
+import type { Logger } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import type { KafkaRelease } from '../../model/index.ts'
 import type { BrokerLogLevels } from '../config/broker-log-levels.ts'
 import type { GroupCoordinator } from '../group/coordinator.ts'

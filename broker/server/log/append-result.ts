@@ -1,5 +1,4 @@
-import { type Int64, maxInt64 } from '../../base/index.ts'
-import type { BatchHeader } from '../../protocol/index.ts'
+import { type BatchHeader, type Int64, maxInt64 } from '../../protocol/index.ts'
 import type { AppendResult } from './log-types.ts'
 import type { ProducedBatch } from './producers/producer-state.ts'
 

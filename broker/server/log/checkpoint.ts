@@ -1,4 +1,4 @@
-import { type Disk, DiskError } from '../../base/index.ts'
+import { type Disk, DiskError } from '../../base/runtime/index.ts'
 import { PARTITION_METADATA_FILE } from './segments/segment-names.ts'
 
 /**

@@ -4,7 +4,7 @@
  * such as `DISK_FULL` or `NOT_FOUND`, because they usually do not mean that the directory has failed. `LogManager` and
  * `LogDirectories` handle the cases in which these errors do mean a failure.
  */
-import { type Disk, DiskError, type DiskFile } from '../../base/index.ts'
+import { type Disk, DiskError, type DiskFile } from '../../base/runtime/index.ts'
 
 /** Wraps a disk. Calls `onFault` for every fault, not only for the first one. */
 export function createFaultReportingDisk(disk: Disk, onFault: (error: DiskError) => void): Disk {

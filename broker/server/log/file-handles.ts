@@ -1,4 +1,5 @@
-import { assert, type Disk, type DiskFile } from '../../base/index.ts'
+import { assert } from '../../base/index.ts'
+import type { Disk, DiskFile } from '../../base/runtime/index.ts'
 
 /** Maximum number of open files per broker, for all partitions together. */
 export const DEFAULT_MAX_OPEN_FILES = 256

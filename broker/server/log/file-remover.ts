@@ -1,4 +1,5 @@
-import { type CancelTimer, type Clock, type Disk, DiskError, type Logger, MIB } from '../../base/index.ts'
+import { type CancelTimer, type Clock, type Logger, MIB } from '../../base/index.ts'
+import { type Disk, DiskError } from '../../base/runtime/index.ts'
 
 /**
  * Number of bytes by which each step truncates a large file before it is deleted. Deleting a file of 1 GiB in one

@@ -1,4 +1,4 @@
-import { type Disk, DiskError } from '../../base/index.ts'
+import { type Disk, DiskError } from '../../base/runtime/index.ts'
 import type { Timer } from '../metrics/histogram.ts'
 import type { Segment } from './segments/segment.ts'
 import { PARTITION_METADATA_FILE } from './segments/segment-names.ts'

@@ -1,4 +1,5 @@
-import { assert, type Disk, DiskError, describeError, type Logger } from '../../base/index.ts'
+import { assert, describeError, type Logger } from '../../base/index.ts'
+import { type Disk, DiskError } from '../../base/runtime/index.ts'
 import {
   type EpochEntry,
   formatEpochCheckpoint,

@@ -1,16 +1,6 @@
-import {
-  type Allocate,
-  type Clock,
-  DAY_MS,
-  type Disk,
-  GIB,
-  HOUR_MS,
-  type Int64,
-  type Logger,
-  MIB,
-  MINUTE_MS,
-} from '../../base/index.ts'
-import type { CompressionName } from '../../protocol/index.ts'
+import { type Clock, DAY_MS, GIB, HOUR_MS, type Logger, MIB, MINUTE_MS } from '../../base/index.ts'
+import type { Disk } from '../../base/runtime/index.ts'
+import type { Allocate, CompressionName, Int64 } from '../../protocol/index.ts'
 import type { LogConfig } from '../config/log-config.ts'
 import type { Timer } from '../metrics/histogram.ts'
 import type { FileHandles } from './file-handles.ts'

@@ -1,5 +1,12 @@
-import { assert, DiskError, describeError, type Int64, type Logger } from '../../base/index.ts'
-import { type BatchHeader, decodeMarker, KafkaError, tryReadBatchHeader } from '../../protocol/index.ts'
+import { assert, describeError, type Logger } from '../../base/index.ts'
+import { DiskError } from '../../base/runtime/index.ts'
+import {
+  type BatchHeader,
+  decodeMarker,
+  type Int64,
+  KafkaError,
+  tryReadBatchHeader,
+} from '../../protocol/index.ts'
 import type { LogConfig } from '../config/log-config.ts'
 import { createAppendResult, createDuplicateResult } from './append-result.ts'
 import { assignBatchOffsets, checkFetchedBatches, prepareForAppend } from './batch-preparation.ts'

@@ -1,13 +1,14 @@
 /** Checks every record of a produced batch, also of a compressed one. Source: Kafka's LogValidator. */
 
-import { type Int64, subtractInt64 } from '../../base/index.ts'
 import { REJECTION_PHRASES } from '../../model/index.ts'
 import {
   type BatchHeader,
   BatchRecordReader,
+  type Int64,
   KafkaError,
   NO_TIMESTAMP,
   RecordCursor,
+  subtractInt64,
 } from '../../protocol/index.ts'
 import type { LogConfig } from '../config/log-config.ts'
 

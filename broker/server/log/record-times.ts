@@ -3,8 +3,7 @@
  * The leader repairs them, but logs of Loupe 0.2 and earlier contain them, and retention must not delete their records
  * early.
  */
-import { type Int64, maxInt64 } from '../../base/index.ts'
-import { type BatchHeader, forEachRecord, KafkaError } from '../../protocol/index.ts'
+import { type BatchHeader, forEachRecord, type Int64, KafkaError, maxInt64 } from '../../protocol/index.ts'
 
 /** Returns the largest timestamp of a batch, or -1. Reads the records only if the header has none. */
 export function readMaxTimestamp(bytes: Buffer, header: BatchHeader): Int64 {

@@ -1,4 +1,5 @@
-import { assert, type Disk, type Logger } from '../../base/index.ts'
+import { assert, type Logger } from '../../base/index.ts'
+import type { Disk } from '../../base/runtime/index.ts'
 import { type BatchHeader, decodeMarker, type TransactionMarker } from '../../protocol/index.ts'
 import type { LogConfig } from '../config/log-config.ts'
 import type { FileHandles } from './file-handles.ts'

@@ -2,7 +2,7 @@
  * The age of the records that a restored snapshot has brought into a log. They keep their timestamps, but age as if they
  * had been written at the restore. Kafka has no snapshots, and measures every age from the timestamps.
  */
-import { type Int64, maxInt64 } from '../../base/index.ts'
+import { type Int64, maxInt64 } from '../../protocol/index.ts'
 import type { LogConfig, LogRestore } from '../config/log-config.ts'
 
 /** The restored part of a log. */

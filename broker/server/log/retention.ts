@@ -1,4 +1,4 @@
-import { type Int64, subtractInt64 } from '../../base/index.ts'
+import { type Int64, subtractInt64 } from '../../protocol/index.ts'
 import type { LogConfig } from '../config/log-config.ts'
 
 /** The properties of a segment that retention depends on. */

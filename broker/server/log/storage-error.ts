@@ -1,4 +1,4 @@
-import { DiskError } from '../../base/index.ts'
+import { DiskError } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 
 /**

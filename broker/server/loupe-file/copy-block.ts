@@ -2,14 +2,16 @@
 import type { FileHandle } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import zlib from 'node:zlib'
-import { addInt64, MIB, writeInt64 } from '../../base/index.ts'
+import { MIB } from '../../base/index.ts'
 import {
+  addInt64,
   BATCH_FIELD_POSITIONS,
   decodeMarker,
   isCrcValid,
   KafkaError,
   splitBatches,
   writeCrc,
+  writeInt64,
   writePartitionLeaderEpoch,
 } from '../../protocol/index.ts'
 import type { CopyBlock } from '../cluster/control-messages.ts'

@@ -1,7 +1,8 @@
 /** Encodes metadata records as record batches for `__cluster_metadata`, and decodes them. */
 
-import { assert, clampInt64 } from '../../base/index.ts'
+import { assert } from '../../base/index.ts'
 import {
+  clampInt64,
   decodeMetadataRecord,
   decodeRecords,
   encodeBatch,

@@ -1,4 +1,4 @@
-import { type Disk, DiskError } from '../../base/index.ts'
+import { type Disk, DiskError } from '../../base/runtime/index.ts'
 import { KafkaError, type MetadataRecord } from '../../protocol/index.ts'
 import { iterateMetadataRecords, METADATA_TOPIC } from './metadata-batches.ts'
 import { decodeSnapshot } from './snapshot-format.ts'

@@ -3,7 +3,9 @@
  * reopened after a failure. A connection sends its requests in order, so a slow response delays all later
  * responses. Requests that must not wait for other requests need their own `BrokerChannels` instance.
  */
-import { NetworkError, type Runtime, SECOND_MS } from '../../base/index.ts'
+
+import { SECOND_MS } from '../../base/index.ts'
+import { NetworkError, type Runtime } from '../../base/runtime/index.ts'
 import { ClientConnection } from '../../client/index.ts'
 import { type ApiCodec, KafkaError } from '../../protocol/index.ts'
 

@@ -3,19 +3,16 @@
  * and closes idle connections.
  */
 
-import {
-  BufferPool,
-  type Logger,
-  MIB,
-  type NetworkConnection,
-  type NetworkError,
-  type NetworkListener,
-  type Runtime,
-  SECOND_MS,
-  type TlsIdentity,
-  type TlsServerOptions,
-  toPlainIpv4,
-} from '../../base/index.ts'
+import { type Logger, MIB, SECOND_MS, toPlainIpv4 } from '../../base/index.ts'
+import type {
+  NetworkConnection,
+  NetworkError,
+  NetworkListener,
+  Runtime,
+  TlsIdentity,
+  TlsServerOptions,
+} from '../../base/runtime/index.ts'
+import { BufferPool } from '../../protocol/index.ts'
 import { Meter } from '../metrics/meter.ts'
 import { type ConnectionCounters, type FrameProcessor, ServerConnection } from './server-connection.ts'
 

@@ -8,16 +8,14 @@
 import {
   assert,
   BoundedQueue,
-  type BufferPool,
   type Clock,
   describeError,
   type Logger,
   MIB,
-  MIN_POOLED_BYTES,
-  type NetworkConnection,
   SLICE_MS,
 } from '../../base/index.ts'
-import { FrameAssembler, KafkaError } from '../../protocol/index.ts'
+import type { NetworkConnection } from '../../base/runtime/index.ts'
+import { type BufferPool, FrameAssembler, KafkaError, MIN_POOLED_BYTES } from '../../protocol/index.ts'
 
 /** Maximum number of requests that wait to start. Above this limit, the broker stops reading from the socket. */
 export const MAX_WAITING_FRAMES = 128

@@ -1,6 +1,7 @@
 /** Creates the components of a broker, and connects them. `broker-node.ts` starts and stops them. */
 
-import type { DisposableStack, Logger, Runtime } from '../../base/index.ts'
+import type { DisposableStack, Logger } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import { alterPartition } from '../../protocol/generated/alter-partition.ts'
 import { assignReplicasToDirs } from '../../protocol/generated/assign-replicas-to-dirs.ts'
 import type { AccessControl } from '../../security/index.ts'

@@ -3,8 +3,10 @@
  * traffic uses the first one, `PLAINTEXT`. With security, it uses any of them, or the listener `INTERNAL`.
  */
 
-import { BufferPool, type Logger, type Runtime } from '../../base/index.ts'
+import type { Logger } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import type { KafkaRelease } from '../../model/index.ts'
+import { BufferPool } from '../../protocol/index.ts'
 import type { AccessControl } from '../../security/index.ts'
 import type { BrokerObserver } from '../applications/observer/broker-observer.ts'
 import {

@@ -4,7 +4,8 @@
  * its parts.
  */
 
-import { DisposableStack, type Logger, type Runtime, runInSlices, SECOND_MS } from '../../base/index.ts'
+import { DisposableStack, type Logger, runInSlices, SECOND_MS } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 import type { FailedDirectory } from '../log/directories/log-directories.ts'
 import type { ImageChanges } from '../metadata/cluster-image.ts'

@@ -2,7 +2,8 @@
  * A node with both roles: a controller and a broker in one process. Each role has its own listener. The broker
  * connects to the quorum over TCP, just as it would from a separate node.
  */
-import { DisposableStack, type Logger, type Runtime } from '../../base/index.ts'
+import { DisposableStack, type Logger } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import { startBrokerNode } from './broker-node.ts'
 import { startControllerNode } from './controller-node.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'

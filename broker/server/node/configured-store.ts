@@ -1,4 +1,4 @@
-import { type ObjectStore, REMOTE_STORAGE_FOLDER, type Runtime } from '../../base/index.ts'
+import { type ObjectStore, REMOTE_STORAGE_FOLDER, type Runtime } from '../../base/runtime/index.ts'
 import type { S3Bucket } from '../../system/index.ts'
 import { resolveBrokerConfig } from '../config/resolve.ts'
 import { FolderStore } from '../log/remote/folder-store.ts'

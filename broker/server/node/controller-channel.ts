@@ -2,7 +2,8 @@
  * The connection from a broker to the active controller. Opens one connection per controller, on demand.
  * Retries a request for up to 5 seconds if it could not be sent or if a standby controller rejected it.
  */
-import { delay, NetworkError, type Runtime, SECOND_MS } from '../../base/index.ts'
+import { delay, SECOND_MS } from '../../base/index.ts'
+import { NetworkError, type Runtime } from '../../base/runtime/index.ts'
 import { ClientConnection } from '../../client/index.ts'
 import { type ApiCodec, type ErrorName, errorCode, KafkaError } from '../../protocol/index.ts'
 import type { ControllerChannel } from '../handlers/controller-channel.ts'

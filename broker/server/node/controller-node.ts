@@ -3,7 +3,8 @@
  * and other controllers.
  */
 
-import { BoundedCache, DisposableStack, type Logger, MIB, type Runtime } from '../../base/index.ts'
+import { BoundedCache, DisposableStack, type Logger, MIB } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import { NEWEST_RELEASE } from '../../model/index.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import { CONTROLLER_LISTENER, usesSasl } from '../cluster/node-security.ts'

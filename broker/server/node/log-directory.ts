@@ -3,7 +3,8 @@
  * cluster. That file is written only once.
  */
 
-import { DiskError, describeError, type Runtime } from '../../base/index.ts'
+import { describeError } from '../../base/index.ts'
+import { DiskError, type Runtime } from '../../base/runtime/index.ts'
 import { KafkaError, type Uuid } from '../../protocol/index.ts'
 import { readMetaProperties, writeMetaProperties } from '../log/checkpoint.ts'
 import type { CheckedDirectory } from '../log/directories/log-directories.ts'

@@ -1,8 +1,7 @@
 /** The start options of a node, and the interface of a running node. */
 
-import type { BufferPool } from '../../base/index.ts'
 import type { ConsumerPositions, KafkaRelease } from '../../model/index.ts'
-import type { KafkaError } from '../../protocol/index.ts'
+import type { BufferPool, KafkaError } from '../../protocol/index.ts'
 import type { BrokerObserver } from '../applications/observer/broker-observer.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import type { ListenerSettings, NodeSecurity } from '../cluster/node-security.ts'

@@ -3,13 +3,14 @@
  * unsupported API versions. A malformed request closes the connection. A failed assertion crashes the worker.
  */
 
-import { assert, BufferPool, describeError, fieldsOf, type Logger } from '../../base/index.ts'
+import { assert, describeError, fieldsOf, type Logger } from '../../base/index.ts'
 import type { KafkaRelease } from '../../model/index.ts'
 import { apiVersions } from '../../protocol/generated/api-versions.ts'
 import { saslAuthenticate } from '../../protocol/generated/sasl-authenticate.ts'
 import { saslHandshake } from '../../protocol/generated/sasl-handshake.ts'
 import {
   type AnyApiCodec,
+  BufferPool,
   decodeRequestHeader,
   encodeResponseHeader,
   errorCode,

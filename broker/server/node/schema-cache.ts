@@ -4,7 +4,8 @@
  * unknown schema.
  */
 import pLimit from 'p-limit'
-import type { Logger, Runtime } from '../../base/index.ts'
+import type { Logger } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import {
   type CompactedTopicReader,
   KafkaClient,

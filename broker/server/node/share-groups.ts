@@ -1,6 +1,7 @@
 /** Creates the components for share groups on a broker. */
 
-import { BoundedCache, type Clock, type Logger, type Runtime, SECOND_MS } from '../../base/index.ts'
+import { BoundedCache, type Clock, type Logger, SECOND_MS } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import { type KafkaRelease, maxFeatureLevel } from '../../model/index.ts'
 import type { ClusterConfigs } from '../metadata/cluster-configs.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'

@@ -1,4 +1,5 @@
-import { type Disk, DiskError, type Logger } from '../../base/index.ts'
+import type { Logger } from '../../base/index.ts'
+import { type Disk, DiskError } from '../../base/runtime/index.ts'
 import { CONSUMER_POSITIONS_FILE, encodeConsumerPositions, libraryOf } from '../../model/index.ts'
 import type { GroupCoordinator } from '../group/coordinator.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'

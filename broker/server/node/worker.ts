@@ -5,7 +5,8 @@
 
 import { readSync } from 'node:fs'
 import { isMainThread, parentPort } from 'node:worker_threads'
-import { createLogger, DiskError, describeError, NetworkError, type Runtime } from '../../base/index.ts'
+import { createLogger, describeError } from '../../base/index.ts'
+import { DiskError, NetworkError, type Runtime } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 import {
   createNodeDisk,

@@ -1,9 +1,9 @@
 /** Answers ListOffsets from the local part of a log. */
-import type { Int64 } from '../../base/index.ts'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_PENDING_UPLOAD_TIMESTAMP,
   EARLIEST_TIMESTAMP,
+  type Int64,
   KafkaError,
   LATEST_TIERED_TIMESTAMP,
   LATEST_TIMESTAMP,

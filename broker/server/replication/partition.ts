@@ -6,8 +6,8 @@
  * only a leader appends records from clients; a record is written to the log before it is acknowledged.
  */
 
-import { type Allocate, assert, type Clock, type Int64 } from '../../base/index.ts'
-import { KafkaError, MAX_TIMESTAMP, type Uuid } from '../../protocol/index.ts'
+import { assert, type Clock } from '../../base/index.ts'
+import { type Allocate, type Int64, KafkaError, MAX_TIMESTAMP, type Uuid } from '../../protocol/index.ts'
 import type { AppendOrigin, AppendResult, ReadResult, TimestampedOffset } from '../log/log-types.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import type { RemoteReader } from '../log/remote/remote-reader.ts'

@@ -6,20 +6,13 @@
  * image; a response for an older epoch, or for a removed partition, is ignored.
  */
 
-import {
-  BufferPool,
-  type CancelTimer,
-  describeError,
-  type Logger,
-  MIB,
-  NetworkError,
-  type Runtime,
-  SECOND_MS,
-} from '../../base/index.ts'
+import { type CancelTimer, describeError, type Logger, MIB, SECOND_MS } from '../../base/index.ts'
+import { NetworkError, type Runtime } from '../../base/runtime/index.ts'
 import { ClientConnection } from '../../client/index.ts'
 import { type FetchResponse, type FetchResponsePartition, fetch } from '../../protocol/generated/fetch.ts'
 import { listOffsets } from '../../protocol/generated/list-offsets.ts'
 import {
+  BufferPool,
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_TIMESTAMP,
   type ErrorName,

@@ -1,4 +1,5 @@
-import type { Logger, Runtime } from '../../base/index.ts'
+import type { Logger } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import type {
   AlterPartitionRequestInput,
   AlterPartitionResponse,

@@ -3,8 +3,7 @@
  * to acquire. Records are acquired only when the response is built, so a waiting fetch or a disconnected client holds
  * no locks.
  */
-import type { Allocate } from '../../base/index.ts'
-import { KafkaError } from '../../protocol/index.ts'
+import { type Allocate, KafkaError } from '../../protocol/index.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
 import { MAX_PARTITION_READ_BYTES } from './limits.ts'
 import { type AcquiredRecords, NO_RECORDS, type SharePartition } from './share-partition.ts'

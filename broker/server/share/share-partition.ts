@@ -4,8 +4,9 @@
  * this broker stops being the leader, or when the share coordinator fences this broker. The next leader then loads the
  * stored state.
  */
-import { type Allocate, type CancelTimer, type Clock, describeError, type Logger } from '../../base/index.ts'
-import { type ErrorName, KafkaError } from '../../protocol/index.ts'
+
+import { type CancelTimer, type Clock, describeError, type Logger } from '../../base/index.ts'
+import { type Allocate, type ErrorName, KafkaError } from '../../protocol/index.ts'
 import type { ReadResult } from '../log/log-types.ts'
 import type { Partition } from '../replication/partition.ts'
 import { findAbortedRanges } from './aborted-batches.ts'

@@ -2,7 +2,7 @@
  * Reads the gauges and sums of an OpenTelemetry `MetricsData` message. This file decodes the few required fields by
  * hand, because loading a Protobuf library would slow down broker startup.
  */
-import { readInt64 } from '../../base/index.ts'
+import { readInt64 } from '../../protocol/index.ts'
 
 /**
  * Limits on the number of metrics and Protobuf fields that are read from one push. Anything beyond these limits is

@@ -6,7 +6,8 @@
  * its partitions, even if another broker becomes the coordinator; a new producer fences all earlier producers with the
  * same transactional id.
  */
-import { assert, delay, describeError, type Logger, type Runtime } from '../../base/index.ts'
+import { assert, delay, describeError, type Logger } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'
 import { ShardManager } from '../coordinator/shard-manager.ts'

@@ -1,13 +1,6 @@
 /** Gets OAuth access tokens. All connections of a thread share one token and one pending request for each source. */
-import {
-  BoundedCache,
-  type Clock,
-  describeError,
-  MIB,
-  MINUTE_MS,
-  NetworkError,
-  SECOND_MS,
-} from '../../base/index.ts'
+import { BoundedCache, type Clock, describeError, MIB, MINUTE_MS, SECOND_MS } from '../../base/index.ts'
+import { NetworkError } from '../../base/runtime/index.ts'
 import { resumeLogins } from './cancelled-logins.ts'
 import { readCredential } from './create-assertion.ts'
 import { parseFields, readToken } from './read-token.ts'

@@ -6,17 +6,14 @@
 import type http from 'node:http'
 import { unescape } from 'node:querystring'
 import { Duplex } from 'node:stream'
+import { type Clock, MIB, raceAbort, SECOND_MS } from '../../base/index.ts'
 import {
-  type Clock,
-  MIB,
   type Network,
   type NetworkConnection,
   NetworkError,
   type ProxyServer,
-  raceAbort,
-  SECOND_MS,
   type TlsClientOptions,
-} from '../../base/index.ts'
+} from '../../base/runtime/index.ts'
 import { parseKubernetesHost } from '../../model/index.ts'
 import { feedParser } from '../ports/parser-gate.ts'
 import { getAccessToken } from './access-token.ts'

@@ -1,4 +1,5 @@
-import { MIB, NetworkError } from '../../base/index.ts'
+import { MIB } from '../../base/index.ts'
+import { NetworkError } from '../../base/runtime/index.ts'
 
 /** Returns the lines of a body that are not empty, as they arrive. Rejects a line of more than `maxLineLength` characters. */
 export async function* readLines(

@@ -3,16 +3,8 @@
  * must outlast an outage adds `waitOutOutage`.
  */
 import type { z } from 'zod'
-import {
-  backoffMs,
-  delay,
-  describeError,
-  fieldsOf,
-  NetworkError,
-  type Runtime,
-  SECOND_MS,
-  tryParseJson,
-} from '../../base/index.ts'
+import { backoffMs, delay, describeError, fieldsOf, SECOND_MS, tryParseJson } from '../../base/index.ts'
+import { NetworkError, type Runtime } from '../../base/runtime/index.ts'
 import { splitUrls } from '../../model/index.ts'
 import { HttpClient, type HttpEndpoint, type HttpResponse, type OutgoingRequest } from './http-client.ts'
 import type { RequestPacer } from './request-pacer.ts'

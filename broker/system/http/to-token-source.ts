@@ -1,4 +1,4 @@
-import type { PinnedCertificate } from '../../base/index.ts'
+import type { PinnedCertificate } from '../../base/runtime/index.ts'
 import type { OauthFields, OauthSecrets } from '../../model/index.ts'
 import type { TokenSource } from './token-source.ts'
 

@@ -1,5 +1,5 @@
 /** Where an OAuth access token comes from. All sources are plain data, so they can be sent to a worker thread. */
-import type { PinnedCertificate } from '../../base/index.ts'
+import type { PinnedCertificate } from '../../base/runtime/index.ts'
 import type { UserProgram } from './user-program.ts'
 
 /** A secret that is in a file, or else given as text. A file is read for each token, because it can rotate. */

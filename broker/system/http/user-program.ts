@@ -2,7 +2,8 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { NetworkError, SECOND_MS } from '../../base/index.ts'
+import { SECOND_MS } from '../../base/index.ts'
+import { NetworkError } from '../../base/runtime/index.ts'
 import { isLoginCancelled, toLoginKey } from './cancelled-logins.ts'
 import { LOGIN_TIMEOUT_MS, PromptReporter } from './login-prompts.ts'
 

@@ -1,5 +1,6 @@
 /** Lets long work outlast a service that is slow, busy or away. */
-import { backoffMs, delay, MINUTE_MS, type Runtime } from '../../base/index.ts'
+import { backoffMs, delay, MINUTE_MS } from '../../base/index.ts'
+import type { Runtime } from '../../base/runtime/index.ts'
 import { findServiceError } from './service-error.ts'
 
 /** Work that has waited this long fails with the cause. */

@@ -1,7 +1,13 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { type Disk, DiskError, type DiskErrorCode, type DiskFile, type DiskSpace } from '../../base/index.ts'
+import {
+  type Disk,
+  DiskError,
+  type DiskErrorCode,
+  type DiskFile,
+  type DiskSpace,
+} from '../../base/runtime/index.ts'
 import { renameSync, retryWhileHeld } from '../files/held-files.ts'
 import { OWNER_ONLY, restrictToOwner } from '../files/owner-only.ts'
 

@@ -5,19 +5,17 @@
 import net from 'node:net'
 import { type Duplex } from 'node:stream'
 import tls from 'node:tls'
+import { assert, KIB, SECOND_MS } from '../../base/index.ts'
 import {
-  assert,
   type ConnectionHandler,
-  KIB,
   type Network,
   type NetworkConnection,
   NetworkError,
   type NetworkErrorCode,
   type NetworkListener,
-  SECOND_MS,
   type ServerCertificate,
   UnknownCertificateError,
-} from '../../base/index.ts'
+} from '../../base/runtime/index.ts'
 import { openTunnel } from '../tunnels/proxy-tunnel.ts'
 import { writeDirectly } from './direct-write.ts'
 import { listenOnPort } from './port-listener.ts'

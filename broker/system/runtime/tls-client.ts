@@ -3,12 +3,12 @@
 import { createHash, X509Certificate } from 'node:crypto'
 import net from 'node:net'
 import tls from 'node:tls'
+import { BoundedCache } from '../../base/index.ts'
 import {
-  BoundedCache,
   type ServerCertificate,
   type TlsClientOptions,
   UnknownCertificateError,
-} from '../../base/index.ts'
+} from '../../base/runtime/index.ts'
 import { isRootCertificate, readSystemCertificates, type SystemCertificates } from './system-certificates.ts'
 import { systemClock } from './system-clock.ts'
 import { createSecureContext, identityOptions } from './tls-sockets.ts'

@@ -2,7 +2,8 @@
 
 import type net from 'node:net'
 import tls from 'node:tls'
-import { NetworkError, SECOND_MS, type TlsIdentity, type TlsServerOptions } from '../../base/index.ts'
+import { SECOND_MS } from '../../base/index.ts'
+import { NetworkError, type TlsIdentity, type TlsServerOptions } from '../../base/runtime/index.ts'
 import { NAMED_LIKE_CA } from '../../model/index.ts'
 import { markAsTrustAnchors, toDistinguishedName } from '../../security/index.ts'
 

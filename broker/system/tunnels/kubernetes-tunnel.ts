@@ -4,7 +4,8 @@
  */
 import { once } from 'node:events'
 import net from 'node:net'
-import { MIB, MINUTE_MS, NetworkError, type ProxyServer, raceAbort, SECOND_MS } from '../../base/index.ts'
+import { MIB, MINUTE_MS, raceAbort, SECOND_MS } from '../../base/index.ts'
+import { NetworkError, type ProxyServer } from '../../base/runtime/index.ts'
 import { parseKubernetesHost } from '../../model/index.ts'
 import { LOGIN_TIMEOUT_MS, PromptReporter } from '../http/login-prompts.ts'
 import {

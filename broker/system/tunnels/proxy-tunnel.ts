@@ -2,7 +2,7 @@
 
 import type net from 'node:net'
 import { type Duplex } from 'node:stream'
-import { NetworkError, type ProxyServer } from '../../base/index.ts'
+import { NetworkError, type ProxyServer } from '../../base/runtime/index.ts'
 import { KUBERNETES_CONTEXT } from '../../model/index.ts'
 import { nodeHttp } from '../http/node-http.ts'
 import { openKubernetesTunnel } from './kubernetes-tunnel.ts'

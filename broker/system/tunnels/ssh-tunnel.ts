@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process'
 import { Duplex } from 'node:stream'
-import { NetworkError, type ProxyServer } from '../../base/index.ts'
+import { NetworkError, type ProxyServer } from '../../base/runtime/index.ts'
 
 /** `ssh` logs this text at the level DEBUG2 when the server has connected to the target. */
 const CONNECTED_LOG_PATTERN = /channel \d+: open confirm/

@@ -4,10 +4,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describeError } from '#broker/base/logger'
-import { KafkaClient, type SaslLogin } from '#broker/client'
+import { createClientRuntime, KafkaClient, type SaslLogin } from '#broker/client'
 import { ClientConnection } from '#broker/client/connection/client-connection'
 import { parseAddress } from '#broker/client/connection/parse-address'
-import { createClientRuntime } from '#broker/launch'
 import { findCoordinator } from '#broker/protocol/generated/find-coordinator'
 import { errorCode } from '#broker/protocol/kafka-error'
 import { ZERO_UUID } from '#broker/protocol/reader'

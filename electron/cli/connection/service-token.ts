@@ -1,6 +1,6 @@
 /** A port that reaches a cluster with the user's login needs a token, because every user of the machine can connect to it. */
 import { randomBytes } from 'node:crypto'
-import type { TlsIdentity } from '#broker/base'
+import type { TlsIdentity } from '#broker/base/runtime'
 import { UsageError } from '../../flags/options.ts'
 import { switchFlag } from '../flags.ts'
 import type { toServiceAccess } from './service-access.ts'

@@ -1,3 +1,15 @@
+/**
+ * Sends a change to a cluster, and finds out what has become of it.
+ *
+ * - A change handler describes the `state` that it overwrites. Without it, an undo cannot notice a later change.
+ * - Report "not applied" only after a rejection, or after reading the cluster's state. Send a change once (`sentOnce`)
+ *   through `carry-out.ts`, after its undo is stored. Otherwise, the client's automatic retries would hide the outcome
+ *   of the first attempt.
+ * - A change that cannot mean what was typed is refused in `electron/services/changes/find-mistakes.ts`. The warnings of
+ *   a change are the `caveats` of its preview (`find-risks.ts` there). A dialog or a plan must not add warnings of its
+ *   own.
+ */
+
 export { carryOut, combineReadings, compareValue, judge, type Reading, sentOnce } from './carry-out.ts'
 export {
   type ChangeContext,

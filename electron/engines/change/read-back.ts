@@ -1,8 +1,8 @@
 /** Reads what became of the requests that are no `ClusterChange`. Those have their readers in their handlers. */
 
-import { assertNever, int64FromJson } from '#broker/base'
+import { assertNever } from '#broker/base'
 import { type KafkaClient, throwFirstError } from '#broker/client'
-import { EARLIEST_TIMESTAMP } from '#broker/protocol'
+import { EARLIEST_TIMESTAMP, int64FromJson } from '#broker/protocol'
 import {
   COORDINATOR_TIMEOUT_MS,
   formatOffsets,

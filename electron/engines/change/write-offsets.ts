@@ -1,8 +1,8 @@
 /** Writes the offsets of a group and reads them back. */
 
-import { assert, type Clock, clampInt64, describeError, int64ToJson, partitionKey } from '#broker/base'
+import { assert, type Clock, describeError, partitionKey } from '#broker/base'
 import type { KafkaClient } from '#broker/client'
-import { KafkaError } from '#broker/protocol'
+import { clampInt64, int64ToJson, KafkaError } from '#broker/protocol'
 import {
   type ClusterView,
   COORDINATOR_TIMEOUT_MS,

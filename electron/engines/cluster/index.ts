@@ -1,3 +1,14 @@
+/**
+ * Reaches a connection's cluster and its other servers, and knows their state: metadata, rights, offsets, owners and
+ * fetched batches.
+ *
+ * - Only a display or a read takes offsets from a follower (`withFollowers`), and only while the leader does not answer
+ *   (`docs/internals/silent-brokers.md`).
+ * - A group has one lag. A list gets its lags from `offsets/read-lags.ts`.
+ * - The main thread caches the batches that any thread has fetched from a remote cluster
+ *   (`docs/internals/long-reads.md`).
+ */
+
 export { type ClusterAndConnectAccess, ConnectAccess } from './connect/connect-access.ts'
 export { ConnectClient, type ConnectEndpoint, connectorPath, InfoReply } from './connect/connect-client.ts'
 export { listWorkloads } from './connect/list-workloads.ts'

@@ -1,8 +1,7 @@
 /** Compares the passwords in Secrets with those of existing users. Kafka returns no credential, so only a login can tell. */
 
-import { KafkaClient } from '#broker/client'
+import { createClientRuntime, KafkaClient } from '#broker/client'
 import { formatNames } from '#broker/data'
-import { createClientRuntime } from '#broker/launch'
 import { KafkaError } from '#broker/protocol'
 import { refusal } from '#contract/errors'
 import { type PasswordChoice, SECRET_PLACEHOLDER } from '#contract/kafka/config-files'

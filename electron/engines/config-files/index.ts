@@ -1,3 +1,5 @@
+/** Reads and writes the configuration of a cluster as files, and compares files and clusters with each other. */
+
 export type { LocalCopyParts } from './compare/local-copy.ts'
 export { listConfigFiles, openPath, readDiskFiles, saveDiskFile } from './disk-files.ts'
 export { formatPermissions } from './format-permissions.ts'

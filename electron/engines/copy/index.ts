@@ -1,3 +1,10 @@
+/**
+ * Copies records between topics and files (ADR 32), and makes exact copies of a cluster's logs (`exact/`).
+ *
+ * The plan of a copy decides which places repeat a hidden value (`plan/plan-hidden-copies.ts`), because a tombstone has
+ * no value that shows what its key contains.
+ */
+
 export { checkpointPath, createFirstCheckpoint, openCheckpoints } from './checkpoint.ts'
 export { exactContract, MAX_PLANS, type RunCall } from './exact/exact-copy-contract.ts'
 export { type Plan, planExactCopy } from './exact/plan-exact-copy.ts'

@@ -1,7 +1,7 @@
 /** The records that flow through a copy, and the interface of their sources. */
 
-import type { Int64 } from '#broker/base'
 import {
+  type Int64,
   RecordCursor,
   type RecordHeader,
   RecordView,

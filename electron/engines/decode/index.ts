@@ -1,3 +1,8 @@
+/**
+ * Finds the format and the schema of a key or value, and decodes it with a codec of `broker/data/serde/` or a user's
+ * decoder.
+ */
+
 export { isDecoder } from './decoder-plugin.ts'
 export { LatestSchemas, readsValueFields } from './latest-schemas.ts'
 export { describeLeftSettings } from './left-settings.ts'

@@ -1,3 +1,5 @@
+/** Reads a project's Compose files, plans the cluster that replaces their services, and runs their init steps. */
+
 export { formatReport } from './finish-deployment.ts'
 export { resolvePath } from './local-files.ts'
 export { findReasonToSkip, limitReplicas } from './plan-configs.ts'

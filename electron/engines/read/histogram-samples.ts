@@ -4,7 +4,8 @@
  * marker of its first transaction has the time of the import.
  */
 import pMap from 'p-map'
-import { KIB, MIB, type Runtime } from '#broker/base'
+import { KIB, MIB } from '#broker/base'
+import type { Runtime } from '#broker/base/runtime'
 import type { OffsetRange } from '#broker/client'
 import { MAX_DATE_MS } from '#contract/values'
 import { countOffsets } from './scan-ranges.ts'

@@ -1,3 +1,16 @@
+/**
+ * Reads the records of topics: it plans the ranges, filters the records, and makes the rows of a result.
+ *
+ * - A read says what it has left out. A committed read stops at the last stable offset without an error, and retention
+ *   can move the start of its range. Pass the plan's topic id to every fetch (`omissions.ts`), and the `logs` of a scan
+ *   to its next page (`continueScan`).
+ * - A guess changes only the order of a search (`likely/`). With `likelyFirst`, rows come in any order and can exceed
+ *   `limit`, and `rest` can have several ranges of a partition. Sort with `toScanOrder`.
+ * - `selectPaths` chooses the fields that a decoder must deliver, for filters and for SQL.
+ * - A search that is limited by decoding speed starts up to three more threads, which only discard records that cannot
+ *   match (`prefilter/`).
+ */
+
 export { withoutPartitionWait, withPartitionWait } from './await-partitions.ts'
 export { DecodedRecord } from './decoded-record.ts'
 export {

@@ -1,6 +1,7 @@
 /** Keeps a sample small. A fetch brings whole batches, so one record of each of 200 partitions can be 100 MB. */
 
-import { MIB, type Runtime } from '#broker/base'
+import { MIB } from '#broker/base'
+import type { Runtime } from '#broker/base/runtime'
 import type { OffsetRange } from '#broker/client'
 import { countOffsets } from './scan-ranges.ts'
 import { readBatchAt } from './time-range.ts'

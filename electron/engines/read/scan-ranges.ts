@@ -1,6 +1,6 @@
 /** Calculates the offsets that a scan reads in each partition. */
 
-import { assert, clampInt64, type Int64, int64FromJson } from '#broker/base'
+import { assert } from '#broker/base'
 import {
   type KafkaClient,
   type OffsetRange,
@@ -9,6 +9,7 @@ import {
   type RangeStart,
   type TopicMetadata,
 } from '#broker/client'
+import { clampInt64, type Int64, int64FromJson } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { ScanInput, ScannedLog, ScanRange } from '#contract/kafka/messages'
 import { OffsetSet, type Span, spanAll } from '#logic/records/offset-set'

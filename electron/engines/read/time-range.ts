@@ -4,9 +4,10 @@
  * any record after its end offset can still belong to it, and any record in between can lie outside it.
  */
 
-import { assert, type Int64, int64FromJson, KIB, MIB, type Runtime } from '#broker/base'
+import { assert, KIB, MIB } from '#broker/base'
+import type { Runtime } from '#broker/base/runtime'
 import { type KafkaClient, type OffsetRange, pollRanges, type RecordVisitor } from '#broker/client'
-import { type BatchHeader, KafkaError } from '#broker/protocol'
+import { type BatchHeader, type Int64, int64FromJson, KafkaError } from '#broker/protocol'
 import type { RangeInput, ScanInput } from '#contract/kafka/messages'
 import { countOffsets, type ScanPlan } from './scan-ranges.ts'
 

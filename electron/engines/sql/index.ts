@@ -1,3 +1,11 @@
+/**
+ * Runs SQL statements in DuckDB, on topics (`topics/`), on files (`files/`) and on the state of a cluster.
+ *
+ * - `statements/` finds the table of each name before a statement runs (ADR 38), and applies the rules of
+ *   `broker/data/paths/` to types.
+ * - `statements/check-masks.ts` refuses a statement whose result masking can have changed.
+ */
+
 export {
   type EngineSettings,
   engineContract,

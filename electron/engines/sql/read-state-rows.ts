@@ -1,7 +1,7 @@
 /** Reads the rows of the large `kafka.*` tables with Kafka's batched requests, and only the facts that a statement uses. */
 
-import { int64ToJson, partitionKey } from '#broker/base'
-import { type KafkaError, LATEST_TIMESTAMP } from '#broker/protocol'
+import { partitionKey } from '#broker/base'
+import { int64ToJson, type KafkaError, LATEST_TIMESTAMP } from '#broker/protocol'
 import { toFailureCaveat } from '#contract/caveat'
 import {
   COORDINATOR_TIMEOUT_MS,

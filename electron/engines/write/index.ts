@@ -1,3 +1,14 @@
+/**
+ * Turns text into records that fit their topic (ADR 42).
+ *
+ * - Every record for a user's topic passes a `TopicFitter`, which carries out the topic's `WritePlan`. Do the right
+ *   thing if the plan shows it, and otherwise throw a refusal. Do not add a warning.
+ * - Text becomes bytes only in `encode-text.ts`. A changed record passes its original bytes, which preserves what the
+ *   text does not show.
+ * - The same key can be stored in several encodings. `keys/stored-keys.ts` finds the newest record of a key in every
+ *   encoding and partition.
+ */
+
 export { checkWriteRules } from './check-write-rules.ts'
 export { chooseType } from './choose-type.ts'
 export { describeHabit, listGuesses } from './describe-plan.ts'

@@ -1,12 +1,13 @@
 /** Reads the batches of a partition, to explain the offsets for which the audit statement has no row. */
 
-import { assert, delay, type Int64, MIB } from '#broker/base'
+import { assert, delay, MIB } from '#broker/base'
 import type { TopicPartition } from '#broker/client'
 import {
   AbortedTransactionFilter,
   type BatchHeader,
   BatchRecordReader,
   EARLIEST_TIMESTAMP,
+  type Int64,
   KafkaError,
   type LegacyEntry,
   openLegacyEntry,

@@ -1,5 +1,6 @@
 /** Describes a change of a group's offsets for people. */
-import { countOf, type Int64, partitionKey } from '#broker/base'
+import { countOf, partitionKey } from '#broker/base'
+import type { Int64 } from '#broker/protocol'
 import type { ChangeDescription } from '../../engines/change/index.ts'
 import type { GroupPosition, TopicPartition } from '../../engines/cluster/index.ts'
 

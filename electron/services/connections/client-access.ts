@@ -1,7 +1,8 @@
 /** Converts the settings of a connection to the settings of a Kafka client. */
 import fs from 'node:fs'
 import os from 'node:os'
-import { MIB, type ProxyServer, type TlsClientOptions } from '#broker/base'
+import { MIB } from '#broker/base'
+import type { ProxyServer, TlsClientOptions } from '#broker/base/runtime'
 import type { AwsCredentialSource, AwsCredentials, ClientAccess, SaslLogin } from '#broker/client'
 import { parseKubernetesHost, splitUrls } from '#broker/model'
 import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '#broker/security'

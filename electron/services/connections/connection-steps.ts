@@ -2,13 +2,8 @@
 
 import dns from 'node:dns/promises'
 import { isIP } from 'node:net'
-import {
-  type Clock,
-  describeError,
-  type NetworkConnection,
-  NetworkError,
-  UnknownCertificateError,
-} from '#broker/base'
+import { type Clock, describeError } from '#broker/base'
+import { type NetworkConnection, NetworkError, UnknownCertificateError } from '#broker/base/runtime'
 import { type ClientAccess, type KafkaClientOptions, parseAddress } from '#broker/client'
 import { asSentence } from '#broker/data'
 import { KUBERNETES_CONTEXT } from '#broker/model'

@@ -1,6 +1,7 @@
 /** Detects whether a port requires TLS or SASL, without sending credentials. */
 
-import { fieldsOf, NetworkError, UnknownCertificateError } from '#broker/base'
+import { fieldsOf } from '#broker/base'
+import { NetworkError, UnknownCertificateError } from '#broker/base/runtime'
 import { type ClientAccess, ClientConnection, createSecuredNetwork, parseAddress } from '#broker/client'
 import { errorNameOf } from '#broker/protocol'
 import { saslHandshake } from '#broker/protocol/generated/sasl-handshake'

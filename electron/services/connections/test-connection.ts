@@ -4,7 +4,8 @@
  */
 
 import { z } from 'zod'
-import { countOf, DAY_MS, describeError, MINUTE_MS, NetworkError } from '#broker/base'
+import { countOf, DAY_MS, describeError, MINUTE_MS } from '#broker/base'
+import { NetworkError } from '#broker/base/runtime'
 import {
   type ClientAccess,
   createSecuredNetwork,

@@ -1,6 +1,7 @@
 /** Finds the offsets that a trace must read. It reads no record. */
 
-import { partitionKey, type Runtime } from '#broker/base'
+import { partitionKey } from '#broker/base'
+import type { Runtime } from '#broker/base/runtime'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/protocol'
 import type { ScanRange } from '#contract/kafka/messages'
 import { formatItemError, type OffsetSource, readOffsets } from '../../engines/cluster/index.ts'

@@ -12,9 +12,11 @@
  * those whose broker stops answering for the rest of a round.
  */
 
-import { assert, clampInt64, countOf, describeError, type Runtime } from '#broker/base'
+import { assert, countOf, describeError } from '#broker/base'
+import type { Runtime } from '#broker/base/runtime'
 import { SilentBrokerError } from '#broker/client'
 import { asSentence } from '#broker/data'
+import { clampInt64 } from '#broker/protocol'
 import { systemRuntime } from '#broker/system'
 import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats, selectCaveats, toFailureCaveat } from '#contract/caveat'

@@ -1,5 +1,6 @@
 /** Deletes a group. Its undo commits the offsets again. */
-import { type Clock, int64FromJson } from '#broker/base'
+import type { Clock } from '#broker/base'
+import { int64FromJson } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import {

@@ -1,7 +1,8 @@
 /** Reads one group with its members, assignments, committed offsets and lag. */
 
-import { type Clock, int64ToJson, partitionKey } from '#broker/base'
+import { type Clock, partitionKey } from '#broker/base'
 import type { GroupDescription } from '#broker/client'
+import { int64ToJson } from '#broker/protocol'
 import { explainCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { withDoubt } from '#contract/figure'

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { REMOTE_STORAGE_FOLDER } from '#broker/base'
+import { REMOTE_STORAGE_FOLDER } from '#broker/base/runtime'
 import { plural } from '#broker/data'
 import {
   checkStoredLogs,

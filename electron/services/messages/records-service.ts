@@ -1,8 +1,9 @@
 /** Reads records of any cluster. In the app, this runs in the reader thread, because decoding and filtering are CPU-intensive. */
 
-import { type Clock, int64ToJson, type Random } from '#broker/base'
+import type { Clock, Random } from '#broker/base'
 import { type FoundRecord, type KafkaClient, type RecordAddress, readRecord } from '#broker/client'
 import { Masker } from '#broker/data/masking'
+import { int64ToJson } from '#broker/protocol'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import {

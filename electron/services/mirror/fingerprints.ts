@@ -1,8 +1,8 @@
 /** Reduces records to 53-bit checksums, so that two partitions can be compared although their offsets differ. */
 
-import { assert, type Int64 } from '#broker/base'
+import { assert } from '#broker/base'
 import type { PartitionRange } from '#broker/client'
-import { decodeMarker, type RecordView, splitLogEntries } from '#broker/protocol'
+import { decodeMarker, type Int64, type RecordView, splitLogEntries } from '#broker/protocol'
 import type { Fingerprint, Sides } from './match-records.ts'
 import type { MirrorView, SideName } from './mirror-view.ts'
 import { fetchRanges, onSide, pollSide, readTopicConfigs, toSideTopic } from './read-sides.ts'

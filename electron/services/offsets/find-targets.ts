@@ -1,9 +1,10 @@
 /** Finds the target offset of each partition for an offset reset strategy. */
 
 import pMap from 'p-map'
-import { type Clock, clampInt64, type Int64, int64FromJson, partitionKey } from '#broker/base'
+import { type Clock, partitionKey } from '#broker/base'
 import type { KafkaClient } from '#broker/client'
 import { formatDuration } from '#broker/data'
+import { clampInt64, type Int64, int64FromJson } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { AppError, refusal } from '#contract/errors'
 import type { RecordPreview, ScanInput } from '#contract/kafka/messages'

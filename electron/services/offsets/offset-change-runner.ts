@@ -4,7 +4,8 @@
  */
 
 import { randomUUID } from 'node:crypto'
-import { assert, type Clock, int64ToJson, partitionKey } from '#broker/base'
+import { assert, type Clock, partitionKey } from '#broker/base'
+import { int64ToJson } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/kafka/offsets'
 import type { ConnectionId, Identity } from '#contract/values'

@@ -1,7 +1,8 @@
 /** The `offsets` service: previews offset resets, carries out the change `groupOffsets`, and manages offset snapshots. */
 
-import { type Clock, int64FromJson, partitionKey } from '#broker/base'
+import { type Clock, partitionKey } from '#broker/base'
 import type { KafkaClient } from '#broker/client'
+import { int64FromJson } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'

@@ -1,6 +1,6 @@
 /** Decides the new offset of one partition, with the rules of `kafka-consumer-groups --reset-offsets`. */
 
-import { clampInt64, type Int64, int64ToJson } from '#broker/base'
+import { clampInt64, type Int64, int64ToJson } from '#broker/protocol'
 import { exactFigure, withDoubt } from '#contract/figure'
 import { boundRereadAndSkipped, type PlannedOffset } from '#contract/kafka/offsets'
 import { formatItemError, type GroupPosition } from '../../engines/cluster/index.ts'

@@ -4,7 +4,8 @@
  */
 
 import { randomUUID } from 'node:crypto'
-import { type Clock, describeError, int64FromJson, int64ToJson, type Logger } from '#broker/base'
+import { type Clock, describeError, type Logger } from '#broker/base'
+import { int64FromJson, int64ToJson } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { OffsetSnapshot } from '#contract/kafka/offsets'
 import type { ConnectionId } from '#contract/values'

@@ -3,9 +3,9 @@
  * error message names the partition and states whether the record may have been written.
  */
 
-import { type Clock, delay, int64FromJson, int64ToJson } from '#broker/base'
+import { type Clock, delay } from '#broker/base'
 import type { KafkaClient, Producer, TopicMetadata } from '#broker/client'
-import { KafkaError } from '#broker/protocol'
+import { int64FromJson, int64ToJson, KafkaError } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/kafka/producing'
 import { RecordWrite } from '../../engines/change/index.ts'

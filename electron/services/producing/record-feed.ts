@@ -1,9 +1,10 @@
 /** Produces the records that a command sends in batches, and writes one entry to the activity log for all of them. */
 
-import { type CancelTimer, type Clock, int64FromJson, KIB, raceAbort } from '#broker/base'
+import { type CancelTimer, type Clock, KIB, raceAbort } from '#broker/base'
 import { type BatchRecord, BatchSendError, type Producer, ValuePacker } from '#broker/client'
 import { MASK } from '#broker/data'
 import { isJson } from '#broker/data/serde'
+import { int64FromJson } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import {
   type BatchInput,

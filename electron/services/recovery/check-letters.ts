@@ -4,10 +4,10 @@
  * be normal, so the letter is only named.
  */
 
-import { countOf, describeError, type Int64 } from '#broker/base'
+import { countOf, describeError } from '#broker/base'
 import type { KafkaClient } from '#broker/client'
 import { asSentence, formatNames, openEnvelope } from '#broker/data'
-import { KafkaError, readSchemaFrame } from '#broker/protocol'
+import { type Int64, KafkaError, readSchemaFrame } from '#broker/protocol'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { DeadLetterHeaders, FollowedLetter, SendBackPlan } from '#contract/kafka/recovery'

@@ -1,5 +1,5 @@
 /** The headers with which frameworks describe a dead letter. */
-import { type Int64, int64FromJson, readInt64 } from '#broker/base'
+import { type Int64, int64FromJson, readInt64 } from '#broker/protocol'
 import type { DeadLetterHeaders } from '#contract/kafka/recovery'
 
 interface Convention {

@@ -1,8 +1,9 @@
 /** Applies the write plans of their targets to dead letters. Only a value that the user has edited gets other bytes. */
 
-import { assert, type Int64 } from '#broker/base'
+import { assert } from '#broker/base'
 import type { KafkaClient } from '#broker/client'
 import { findEnvelope } from '#broker/data'
+import type { Int64 } from '#broker/protocol'
 import { advice, type Caveat } from '#contract/caveat'
 import type { PayloadInput } from '#contract/kafka/producing'
 import { withPartitioner } from '#contract/types/write-plan'

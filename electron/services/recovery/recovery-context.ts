@@ -1,5 +1,6 @@
 /** What the parts of the `recovery` service share: their dependencies, and reading records. */
-import { type Clock, int64FromJson } from '#broker/base'
+import type { Clock } from '#broker/base'
+import { int64FromJson } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import type { ScanInput } from '#contract/kafka/messages'

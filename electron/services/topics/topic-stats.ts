@@ -1,8 +1,8 @@
 /** Reads the statistics of many topics with few requests. */
 
-import { BoundedCache, type Clock, DAY_MS, int64ToJson, maxInt64, partitionKey } from '#broker/base'
+import { BoundedCache, type Clock, DAY_MS, partitionKey } from '#broker/base'
 import type { ConfigDescription, KafkaClient, TopicMetadata } from '#broker/client'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, MAX_TIMESTAMP } from '#broker/protocol'
+import { EARLIEST_TIMESTAMP, int64ToJson, LATEST_TIMESTAMP, MAX_TIMESTAMP, maxInt64 } from '#broker/protocol'
 import { exactFigure, unknownFigure, withDoubt } from '#contract/figure'
 import type { TopicStats } from '#contract/kafka/topics'
 import type { ConnectionId } from '#contract/values'

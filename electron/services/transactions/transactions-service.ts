@@ -1,9 +1,9 @@
 /** The `transactions` service: lists and aborts open and hanging transactions. */
 
-import { type Clock, int64FromJson, int64ToJson, SECOND_MS } from '#broker/base'
+import { type Clock, SECOND_MS } from '#broker/base'
 import type { ClusterMetadata, KafkaClient } from '#broker/client'
 import { plural } from '#broker/data'
-import type { KafkaError } from '#broker/protocol'
+import { int64FromJson, int64ToJson, type KafkaError } from '#broker/protocol'
 import type { AppServices } from '#contract'
 import { incomplete, toFailureCaveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'

@@ -1,5 +1,4 @@
-import type { Int64 } from '../../../base/index.ts'
-import { corruptRecordError, RecordCursor } from '../../../protocol/index.ts'
+import { corruptRecordError, type Int64, RecordCursor } from '../../../protocol/index.ts'
 import { PayloadError } from '../../payload-error.ts'
 
 const MAX_LONG_BYTES = 10

@@ -1,5 +1,4 @@
-import type { Int64 } from '../../../base/index.ts'
-import { varintSize, writeVarint } from '../../../protocol/index.ts'
+import { type Int64, varintSize, writeVarint } from '../../../protocol/index.ts'
 
 const INITIAL_SIZE_BYTES = 256
 

@@ -4,7 +4,7 @@
  * specification.
  */
 
-import type { Int64 } from '../../../base/index.ts'
+import type { Int64 } from '../../../protocol/index.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { Decimal } from '../values/decimal.ts'
 import type { AvroCursor } from './avro-cursor.ts'

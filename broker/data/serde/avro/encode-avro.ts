@@ -3,7 +3,7 @@
  * encoding. A missing field is filled with its default.
  */
 
-import { type Int64, toInt64 } from '../../../base/index.ts'
+import { type Int64, toInt64 } from '../../../protocol/index.ts'
 import { type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { quoteValue } from '../../text/quoted-text.ts'

@@ -1,5 +1,5 @@
 /** Formats and parses Avro's date and time types. Only the years 0 to 9999 can be formatted. */
-import { type Int64, toInt64 } from '../../../base/index.ts'
+import { type Int64, toInt64 } from '../../../protocol/index.ts'
 
 const DAY_SECONDS = 86_400
 

@@ -1,6 +1,6 @@
 /** Converts scalar Avro values to JSON text without losing precision. */
 
-import type { Int64 } from '../../../base/index.ts'
+import type { Int64 } from '../../../protocol/index.ts'
 import { formatUuid, showBytes } from '../inner-bytes.ts'
 import { shortestFloat } from '../shortest-float.ts'
 import { Decimal } from '../values/decimal.ts'

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer'
-import type { Int64 } from '../../../base/index.ts'
+import type { Int64 } from '../../../protocol/index.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { AvroCursor, MAX_EMPTY_ITEMS } from './avro-cursor.ts'
 

@@ -1,5 +1,5 @@
 /** Numbers as the serializers of the Java client write them (big-endian), and UUIDs of 16 bytes. */
-import { readInt64, writeInt64 } from '../../../base/index.ts'
+import { readInt64, writeInt64 } from '../../../protocol/index.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { shortestFloat } from '../shortest-float.ts'
 import { parseBigInteger } from '../values/decimal.ts'

@@ -12,7 +12,8 @@ import {
   ExtensionCodec,
   encodeTimeSpecToTimestamp,
 } from '@msgpack/msgpack'
-import { describeError, divideInt64 } from '../../../base/index.ts'
+import { describeError } from '../../../base/index.ts'
+import { divideInt64 } from '../../../protocol/index.ts'
 import { type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { parseLogicalTime } from '../avro/logical-time.ts'

@@ -2,7 +2,7 @@
  * The keys of windowed aggregations in Kafka Streams: the serialized key, followed by the times of the window. Their
  * text is a JSON object such as `{"key":"user-7","windowStart":"2023-11-14T22:13:20.000Z"}`.
  */
-import { readInt64, writeInt64 } from '../../../base/index.ts'
+import { readInt64, writeInt64 } from '../../../protocol/index.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../../json/json-node.ts'
 import { PayloadError } from '../../payload-error.ts'
 import { formatTime, parseLogicalTime } from '../avro/logical-time.ts'

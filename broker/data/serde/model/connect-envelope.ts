@@ -4,7 +4,8 @@
  */
 
 import { isUtf8 } from 'node:buffer'
-import { fieldsOf, int64FromJson } from '../../../base/index.ts'
+import { fieldsOf } from '../../../base/index.ts'
+import { int64FromJson } from '../../../protocol/index.ts'
 import { getJsonProperty, type JsonNode, listJsonProperties, parseJsonNode } from '../../json/json-node.ts'
 import { isEnvelope } from '../../paths/is-envelope.ts'
 import { PayloadError } from '../../payload-error.ts'

@@ -1,7 +1,8 @@
 /** Reads Protobuf messages as Connect's structs. */
 
 import protobuf from 'protobufjs'
-import { DAY_MS, fieldsOf, toInt64 } from '../../../base/index.ts'
+import { DAY_MS, fieldsOf } from '../../../base/index.ts'
+import { toInt64 } from '../../../protocol/index.ts'
 import { readFieldParameters } from '../protobuf/field-parameters.ts'
 import { readMessageType } from '../protobuf/message-indexes.ts'
 import { parseProtoFile } from '../protobuf/parse-protobuf.ts'

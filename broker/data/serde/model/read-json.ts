@@ -1,5 +1,5 @@
 /** Reads values and schemas from the JSON of Kafka's JsonConverter. No number is rounded. */
-import { toInt64 } from '../../../base/index.ts'
+import { toInt64 } from '../../../protocol/index.ts'
 import { getJsonProperty, type JsonNode } from '../../json/json-node.ts'
 import { Decimal } from '../values/decimal.ts'
 import { DataError } from './data-error.ts'

@@ -1,6 +1,5 @@
 /** The converters for strings, bytes, numbers and headers. */
 import { isUtf8 } from 'node:buffer'
-import { readInt64, writeInt64 } from '../../../base/index.ts'
 import {
   DataError,
   formatJavaText,
@@ -17,6 +16,7 @@ import {
   writeAnyText,
   writeReadableJson,
 } from '../../../data/serde/index.ts'
+import { readInt64, writeInt64 } from '../../../protocol/index.ts'
 import type { Converter, ConverterPlugin } from '../plugin.ts'
 
 const OPTIONAL_BYTES_SCHEMA: Schema = { type: 'bytes', optional: true }

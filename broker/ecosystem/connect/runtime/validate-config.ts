@@ -1,6 +1,7 @@
 /** Checks the config of a connector, and describes its settings in the shape of Connect's REST API. */
 
-import { type Clock, describeError, fieldsOf, type Network } from '../../../base/index.ts'
+import { type Clock, describeError, fieldsOf } from '../../../base/index.ts'
+import type { Network } from '../../../base/runtime/index.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { withCloudFormat } from '../connectors/datagen/cloud-formats.ts'

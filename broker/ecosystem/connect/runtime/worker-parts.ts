@@ -1,4 +1,5 @@
-import type { Network, Random } from '../../../base/index.ts'
+import type { Random } from '../../../base/index.ts'
+import type { Network } from '../../../base/runtime/index.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import type { AppSecrets } from '../system/app-secrets.ts'
 import type { OpenClient } from '../tasks/kafka-clients.ts'

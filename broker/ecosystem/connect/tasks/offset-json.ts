@@ -1,7 +1,8 @@
 /** Source partitions and offsets as the JSON of the offsets topic. */
-import { toInt64 } from '../../../base/index.ts'
+
 import type { JsonNode } from '../../../data/index.ts'
 import { DataError, writeReadableJson } from '../../../data/serde/index.ts'
+import { toInt64 } from '../../../protocol/index.ts'
 import type { OffsetFields } from '../plugin.ts'
 
 /** Keeps the order of the fields. */

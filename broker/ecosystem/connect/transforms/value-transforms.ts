@@ -1,6 +1,6 @@
 /** The transforms that change the values of fields: Cast, MaskField and TimestampConverter. */
 
-import { DAY_MS, type Int64, toInt64 } from '../../../base/index.ts'
+import { DAY_MS } from '../../../base/index.ts'
 import { quoteValue, setQuotedField } from '../../../data/index.ts'
 import {
   CONNECT_TIME_TYPES,
@@ -22,6 +22,7 @@ import {
   toTimeMs,
   type Value,
 } from '../../../data/serde/index.ts'
+import { type Int64, toInt64 } from '../../../protocol/index.ts'
 import { JAVA_DIFFERENCES } from '../checks/java-differences.ts'
 import { ConfigError } from '../errors.ts'
 import type { NoteChange, TransformPlugin } from '../plugin.ts'

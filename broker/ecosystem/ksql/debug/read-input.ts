@@ -1,6 +1,8 @@
 /** Reads the input of a dry run with a consumer that has no group. The size of the topics does not matter. */
-import { clampInt64, MIB } from '../../../base/index.ts'
+
+import { MIB } from '../../../base/index.ts'
 import { type KafkaClient, planRanges, type RangeStart } from '../../../client/index.ts'
+import { clampInt64 } from '../../../protocol/index.ts'
 import type { InputRecord, RecordOrigin } from '../../streams/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 

@@ -1,8 +1,8 @@
 /** A TestDriver has one partition, so only a cluster shows whether the planner brings equal keys together. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '../../../base/random.ts'
-import { KafkaClient } from '../../../client/index.ts'
-import { createClientRuntime, type RunningCluster } from '../../../launch/index.ts'
+import { createClientRuntime, KafkaClient } from '../../../client/index.ts'
+import type { RunningCluster } from '../../../launch/index.ts'
 import { systemRuntime } from '../../../system/index.ts'
 import { createNodeDisk } from '../../../system/runtime/node-disk.ts'
 import { pickSeed } from '../../../testing/case-counts.ts'

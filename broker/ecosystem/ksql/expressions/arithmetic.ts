@@ -1,6 +1,7 @@
 /** The operators + - * / %. An overflow is an error. Of decimals, only a quotient is rounded. */
-import { type Int64, toInt64 } from '../../../base/index.ts'
+
 import { type DecimalType, powerOfTen, shiftDecimal } from '../../../data/serde/index.ts'
+import { type Int64, toInt64 } from '../../../protocol/index.ts'
 import type { ExpressionOf } from '../language/ast.ts'
 import { widenNumbers } from '../types/cast.ts'
 import { digitsOf } from '../types/decimal.ts'

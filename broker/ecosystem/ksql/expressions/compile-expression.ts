@@ -1,5 +1,5 @@
 /** Checks the types of an expression, and turns it into a tree of closures. */
-import { toInt64 } from '../../../base/index.ts'
+import { toInt64 } from '../../../protocol/index.ts'
 import type { Expression, ExpressionOf } from '../language/ast.ts'
 import { findCast, findWrappingMapCast, widenNumbers } from '../types/cast.ts'
 import { parseDecimal, typeOfDecimal } from '../types/decimal.ts'

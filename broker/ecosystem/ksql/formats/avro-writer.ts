@@ -1,5 +1,5 @@
 /** Writes SQL values by an Avro schema, which may come from another program. */
-import type { Int64 } from '../../../base/index.ts'
+
 import { parseJsonNode } from '../../../data/index.ts'
 import {
   type AvroType,
@@ -10,6 +10,7 @@ import {
   type RecordField,
   writeBlock,
 } from '../../../data/serde/index.ts'
+import type { Int64 } from '../../../protocol/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type SqlField, type SqlType, type SqlValue } from '../types/sql-type.ts'
 import { isTimeKind } from '../types/time-text.ts'

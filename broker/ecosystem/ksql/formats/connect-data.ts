@@ -1,6 +1,5 @@
 /** Maps between SQL and Connect's data model, in which `broker/data/serde` reads the registry's formats. */
 
-import type { Int64 } from '../../../base/index.ts'
 import { quoteValue } from '../../../data/index.ts'
 import {
   CONNECT_TIME_TYPES,
@@ -20,6 +19,7 @@ import {
   VARIABLE_DECIMAL_NAME,
   type Value,
 } from '../../../data/serde/index.ts'
+import type { Int64 } from '../../../protocol/index.ts'
 import { findCast } from '../types/cast.ts'
 import { fitDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'

@@ -1,6 +1,7 @@
 /** The format KAFKA: one column, as the serializers of Kafka's Java client write it. */
-import { type Int64, readInt64, writeInt64 } from '../../../base/index.ts'
+
 import { readAnyText, writeAnyText } from '../../../data/serde/index.ts'
+import { type Int64, readInt64, writeInt64 } from '../../../protocol/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { SqlType, SqlValue } from '../types/sql-type.ts'
 

@@ -1,7 +1,7 @@
 /** The aggregate functions. */
 import { hash } from 'node:crypto'
-import { addInt64, type Int64 } from '../../../base/index.ts'
 import { formatDecimal, powerOfTen } from '../../../data/serde/index.ts'
+import { addInt64, type Int64 } from '../../../protocol/index.ts'
 import { areEqual, compareValues, identityOf, isOrdered } from '../types/compare-values.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { addExactly, checkBigint, checkDouble, checkInteger, overflowError } from '../types/overflow.ts'

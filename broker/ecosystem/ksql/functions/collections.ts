@@ -1,5 +1,5 @@
 /** The functions for arrays, maps, lambdas and nulls, and the table functions. */
-import { addInt64, type Int64, subtractInt64 } from '../../../base/index.ts'
+import { addInt64, type Int64, subtractInt64 } from '../../../protocol/index.ts'
 import { areEqual, compareValues, identityOf, isOrdered } from '../types/compare-values.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, NULL_TYPE, type SqlValue } from '../types/sql-type.ts'

@@ -1,8 +1,8 @@
 /** The functions for numbers. */
 
-import type { Int64 } from '../../../base/index.ts'
 import { quoteValue } from '../../../data/index.ts'
 import { decimalToDouble, type Rounding, shiftDecimal } from '../../../data/serde/index.ts'
+import type { Int64 } from '../../../protocol/index.ts'
 import { doubleToBigint } from '../types/cast.ts'
 import { compareValues, isOrdered } from '../types/compare-values.ts'
 import { digitsOf, parseDecimal } from '../types/decimal.ts'

@@ -1,8 +1,8 @@
 /** The functions for text and bytes. */
 
 import { hash, randomUUID } from 'node:crypto'
-import { readInt64 } from '../../../base/index.ts'
 import { quoteValue } from '../../../data/index.ts'
+import { readInt64 } from '../../../protocol/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { SqlValue } from '../types/sql-type.ts'
 import { untyped } from '../types/value-parts.ts'

@@ -1,8 +1,9 @@
 /** The functions for dates and times. Without a zone they use UTC, so that a query gives the same result on every machine. */
 
-import { DAY_MS, type Int64 } from '../../../base/index.ts'
+import { DAY_MS } from '../../../base/index.ts'
 import { toInstantMs } from '../../../data/index.ts'
 import { compileTimePattern, findTimeZone, toTimeOfDay, UTC } from '../../../data/serde/index.ts'
+import type { Int64 } from '../../../protocol/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { cachePatterns } from './cache-patterns.ts'
 import { defineScalars, strict } from './define.ts'

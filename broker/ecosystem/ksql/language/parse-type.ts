@@ -1,5 +1,5 @@
 /** Reads types, literals and durations. */
-import { int64FromJson } from '../../../base/index.ts'
+import { int64FromJson } from '../../../protocol/index.ts'
 import {
   type Literal,
   PRIMITIVE_TYPE_NAMES,

@@ -3,7 +3,8 @@
  * starts afresh if another server has added to it.
  */
 import pLimit from 'p-limit'
-import { AssertionError, type Logger, MIB, type Runtime } from '../../../base/index.ts'
+import { AssertionError, type Logger, MIB } from '../../../base/index.ts'
+import type { Runtime } from '../../../base/runtime/index.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import { ServiceClient } from '../../../system/index.ts'
 import { refuseCapturedTarget } from '../engine/captured-source.ts'

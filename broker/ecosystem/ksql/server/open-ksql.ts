@@ -1,5 +1,6 @@
 /** Starts streaming SQL in this thread: its server and ksqlDB's REST API. */
-import { describeError, MIB, type Runtime } from '../../../base/index.ts'
+import { describeError, MIB } from '../../../base/index.ts'
+import type { Runtime } from '../../../base/runtime/index.ts'
 import { KafkaClient } from '../../../client/index.ts'
 import { type HttpRoute, openHttpServer } from '../../../system/index.ts'
 import type { OpenService, ServiceContext } from '../../service.ts'

@@ -1,7 +1,7 @@
 /** Turns the keys and values of any topic into text, for PRINT. */
-import { BoundedCache, readInt64 } from '../../../base/index.ts'
+import { BoundedCache } from '../../../base/index.ts'
 import { detectWindowFormat, openSchemaCodec, readText, type SchemaCodec } from '../../../data/serde/index.ts'
-import { readSchemaFrame, type SchemaIdOrGuid } from '../../../protocol/index.ts'
+import { readInt64, readSchemaFrame, type SchemaIdOrGuid } from '../../../protocol/index.ts'
 import { describeOutage } from '../../../system/index.ts'
 import { createCellWriter } from '../formats/cell-writer.ts'
 import { KAFKA_CODECS } from '../formats/kafka-format.ts'

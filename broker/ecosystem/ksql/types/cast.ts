@@ -1,6 +1,7 @@
 /** Conversions between types. */
-import { DAY_MS, type Int64 } from '../../../base/index.ts'
+import { DAY_MS } from '../../../base/index.ts'
 import { decimalToDouble, shiftDecimal, toTimeOfDay } from '../../../data/serde/index.ts'
+import type { Int64 } from '../../../protocol/index.ts'
 import { checkPrecision, digitsOf, fitDecimal, parseDecimal, widenDigits } from './decimal.ts'
 import { checkBigint, checkInteger } from './overflow.ts'
 import { BIGINT, DOUBLE, isNumeric, isSameType, type SqlType, type SqlValue } from './sql-type.ts'

@@ -1,5 +1,5 @@
 /** Checks that a number fits its type. Java lets integers wrap around. Loupe stops the query, because the result would be wrong. */
-import { type Int64, toInt64 } from '../../../base/index.ts'
+import { type Int64, toInt64 } from '../../../protocol/index.ts'
 import { KsqlError } from './ksql-error.ts'
 
 const WIDER_TYPES = { INTEGER: 'BIGINT', BIGINT: 'DECIMAL(38, 0)' } as const

@@ -1,6 +1,7 @@
 /** Converts between SQL's dates and times, which count days and milliseconds, and the units of a schema. */
-import { type Int64, toInt64 } from '../../../base/index.ts'
+
 import type { TimeType } from '../../../data/serde/index.ts'
+import { type Int64, toInt64 } from '../../../protocol/index.ts'
 import { KsqlError } from './ksql-error.ts'
 import { isTimeKind, type TimeKind } from './time-text.ts'
 

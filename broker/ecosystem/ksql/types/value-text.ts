@@ -1,8 +1,8 @@
 /** Values as text, as CAST writes and reads them. */
 
-import { type Int64, toInt64 } from '../../../base/index.ts'
 import { quoteValue } from '../../../data/index.ts'
 import { formatDecimal, formatJavaFloat } from '../../../data/serde/index.ts'
+import { type Int64, toInt64 } from '../../../protocol/index.ts'
 import { KsqlError } from './ksql-error.ts'
 import type { SqlType, SqlValue } from './sql-type.ts'
 import { formatTimeText } from './time-text.ts'

@@ -1,5 +1,5 @@
 /** What is committed with the offset of an input. `docs/internals/streams.md` describes the format. */
-import { readClampedInt64, writeInt64 } from '../../../base/index.ts'
+import { readClampedInt64, writeInt64 } from '../../../protocol/index.ts'
 import type { Mark } from './sorter.ts'
 import type { ClockState } from './task-clock.ts'
 

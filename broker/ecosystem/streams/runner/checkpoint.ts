@@ -5,7 +5,8 @@
  * cannot be read is ignored.
  */
 import { crc32 } from 'node:zlib'
-import { assert, DiskError, type DiskFile, delay, MIB } from '../../../base/index.ts'
+import { assert, delay, MIB } from '../../../base/index.ts'
+import { DiskError, type DiskFile } from '../../../base/runtime/index.ts'
 import type { StateStore } from '../state/state-store.ts'
 import type { RunContext } from './runner-types.ts'
 

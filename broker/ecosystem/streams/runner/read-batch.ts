@@ -1,5 +1,6 @@
-import { clampInt64, describeError } from '../../../base/index.ts'
+import { describeError } from '../../../base/index.ts'
 import type { ConsumerBatch } from '../../../client/index.ts'
+import { clampInt64 } from '../../../protocol/index.ts'
 import { StreamsError } from '../streams-error.ts'
 import { type InputRecord, NO_HEADERS } from '../task/input-record.ts'
 import type { TaskInput } from '../task/task-input.ts'

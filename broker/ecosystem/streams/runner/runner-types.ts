@@ -1,4 +1,5 @@
-import type { Logger, Runtime } from '../../../base/index.ts'
+import type { Logger } from '../../../base/index.ts'
+import type { Runtime } from '../../../base/runtime/index.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import type { OrderPlan } from '../order/order-plan.ts'
 import type { StateStore, StoreSpec } from '../state/state-store.ts'

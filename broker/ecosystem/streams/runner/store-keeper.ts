@@ -2,8 +2,10 @@
  * Owns the stores of a runner. A store always equals its changelog up to `offset`, plus uncommitted changes. After a
  * failed transaction, even one with an unknown result, it rolls back and reads the rest of its changelog.
  */
-import { clampInt64, DiskError } from '../../../base/index.ts'
+
+import { DiskError } from '../../../base/runtime/index.ts'
 import type { TopicPartition } from '../../../client/index.ts'
+import { clampInt64 } from '../../../protocol/index.ts'
 import { StateStore, type StoreSpec } from '../state/state-store.ts'
 import { NO_HEADERS } from '../task/input-record.ts'
 import { type CheckpointHeader, readCheckpoint, writeCheckpoint } from './checkpoint.ts'

@@ -1,5 +1,5 @@
 /** The built-in serdes. Numbers and windowed keys have the formats of Java's serdes. */
-import { readClampedInt64, readInt64, writeInt64 } from '../../../base/index.ts'
+
 import {
   parseExactly,
   readAnyText,
@@ -7,6 +7,7 @@ import {
   stringifyExactly,
   writeAnyText,
 } from '../../../data/serde/index.ts'
+import { readClampedInt64, readInt64, writeInt64 } from '../../../protocol/index.ts'
 import type { Windowed } from '../records.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { Serde } from './serde.ts'

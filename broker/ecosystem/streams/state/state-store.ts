@@ -5,7 +5,8 @@
  * `rollBack` can undo an aborted transaction. Expired entries are invisible at once, and are removed by `commit`.
  */
 
-import { assert, readClampedInt64, writeInt64 } from '../../../base/index.ts'
+import { assert } from '../../../base/index.ts'
+import { readClampedInt64, writeInt64 } from '../../../protocol/index.ts'
 import { TaskClock } from '../order/task-clock.ts'
 import type { Header } from '../records.ts'
 import type { Serde, Serializer } from '../serdes/serde.ts'

@@ -1,4 +1,4 @@
-import { BoundedCache, readClampedInt64 } from '../../../base/index.ts'
+import { BoundedCache } from '../../../base/index.ts'
 import type { ReadRange } from '../../../model/index.ts'
 import type { FetchRequest } from '../../../protocol/generated/fetch.ts'
 import {
@@ -12,6 +12,7 @@ import {
   BATCH_FIELD_POSITIONS as FIELD,
   KafkaError,
   readBatchHeader,
+  readClampedInt64,
 } from '../../../protocol/index.ts'
 import type { PartitionReadResult } from '../../handlers/fetch/read.ts'
 import type { Partition } from '../../replication/partition.ts'

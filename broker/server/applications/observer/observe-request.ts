@@ -1,6 +1,6 @@
 /** Counts what the requests about groups, transactions and topics reveal. */
 
-import { BoundedCache, type Int64 } from '../../../base/index.ts'
+import { BoundedCache } from '../../../base/index.ts'
 import { alterConfigs } from '../../../protocol/generated/alter-configs.ts'
 import { consumerGroupDescribe } from '../../../protocol/generated/consumer-group-describe.ts'
 import { consumerGroupHeartbeat } from '../../../protocol/generated/consumer-group-heartbeat.ts'
@@ -26,6 +26,7 @@ import {
   type ApiCodec,
   decodeSubscribedTopics,
   errorCode,
+  type Int64,
   KafkaError,
   LATEST_TIMESTAMP,
 } from '../../../protocol/index.ts'

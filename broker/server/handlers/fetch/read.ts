@@ -1,11 +1,11 @@
 /** Reads the partitions of a fetch plan within the byte limits, and creates the response. */
 
-import { type Allocate, SLICE_MS } from '../../../base/index.ts'
+import { SLICE_MS } from '../../../base/index.ts'
 import type {
   FetchResponsePartitionInput,
   FetchResponseTopicInput,
 } from '../../../protocol/generated/fetch.ts'
-import { errorCode, KafkaError, splitBatches } from '../../../protocol/index.ts'
+import { type Allocate, errorCode, KafkaError, splitBatches } from '../../../protocol/index.ts'
 import { CLUSTER_RESOURCE_NAME } from '../../../security/index.ts'
 import { EMPTY_READ_RESULT } from '../../log/segments/segment-reads.ts'
 import type { FollowerFetch } from '../../replication/followers.ts'

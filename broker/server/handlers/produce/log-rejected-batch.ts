@@ -1,5 +1,5 @@
-import { describeError, int64ToJson } from '../../../base/index.ts'
-import { type KafkaError, tryReadBatchHeader } from '../../../protocol/index.ts'
+import { describeError } from '../../../base/index.ts'
+import { int64ToJson, type KafkaError, tryReadBatchHeader } from '../../../protocol/index.ts'
 import type { BrokerServices } from '../services.ts'
 
 /** Logs why a batch was rejected, and which producer sent it. */

@@ -1,11 +1,12 @@
 /** Verifies the transaction of a Produce request before the broker appends the batches. */
-import { clampInt64 } from '../../../base/index.ts'
+
 import type { ProduceRequest } from '../../../protocol/generated/produce.ts'
 import {
   BATCH_ATTRIBUTES,
   BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
   type BatchHeader,
+  clampInt64,
   type ErrorName,
   KafkaError,
   MAGIC_V2,

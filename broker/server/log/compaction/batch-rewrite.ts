@@ -1,15 +1,19 @@
-import { addInt64, assert, type Int64, subtractInt64, writeInt64 } from '../../../base/index.ts'
+import { assert } from '../../../base/index.ts'
 import {
+  addInt64,
   BATCH_ATTRIBUTES,
   BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
   BATCH_LOG_OVERHEAD_BYTES,
   type BatchHeader,
   compress,
+  type Int64,
   NO_TIMESTAMP,
   RecordCursor,
+  subtractInt64,
   varintSize,
   writeCrc,
+  writeInt64,
   writeVarint,
 } from '../../../protocol/index.ts'
 

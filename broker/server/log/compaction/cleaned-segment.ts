@@ -1,4 +1,5 @@
-import { assert, type Disk, KIB } from '../../../base/index.ts'
+import { assert, KIB } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
 import { type BatchHeader, KafkaError, readBatchHeader } from '../../../protocol/index.ts'
 import type { FileHandles } from '../file-handles.ts'
 import { syncFile } from '../flush-coalescer.ts'

@@ -1,5 +1,4 @@
-import type { Int64 } from '../../../base/index.ts'
-import type { BatchHeader, TransactionMarker } from '../../../protocol/index.ts'
+import type { BatchHeader, Int64, TransactionMarker } from '../../../protocol/index.ts'
 import type { AbortedTransaction } from '../segments/transaction-index.ts'
 
 /**

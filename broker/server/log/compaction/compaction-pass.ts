@@ -1,5 +1,6 @@
-import { assert, type Disk, type Int64, maxInt64 } from '../../../base/index.ts'
-import { type BatchHeader, decodeMarker, KafkaError } from '../../../protocol/index.ts'
+import { assert } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
+import { type BatchHeader, decodeMarker, type Int64, KafkaError, maxInt64 } from '../../../protocol/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import type { FileHandles } from '../file-handles.ts'
 import type { RestoredRecords } from '../restored-records.ts'

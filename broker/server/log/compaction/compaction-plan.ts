@@ -1,4 +1,4 @@
-import type { Int64 } from '../../../base/index.ts'
+import type { Int64 } from '../../../protocol/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import { agingStartMs, type RestoredRecords } from '../restored-records.ts'
 import { MAX_RELATIVE_OFFSET } from '../segments/segment.ts'

@@ -1,4 +1,5 @@
-import { type Disk, describeError, type Logger } from '../../../base/index.ts'
+import { describeError, type Logger } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
 import type { FileHandles } from '../file-handles.ts'
 import type { OwningLog } from '../log-types.ts'
 import type { ProducerStates } from '../producers/producer-state.ts'

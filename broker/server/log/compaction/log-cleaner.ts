@@ -1,7 +1,6 @@
 import {
   type CancelTimer,
   type Clock,
-  DiskError,
   delay,
   describeError,
   type Logger,
@@ -9,6 +8,7 @@ import {
   runInSlices,
   SECOND_MS,
 } from '../../../base/index.ts'
+import { DiskError } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 import type { PartitionLog } from '../partition-log.ts'
 import type { Segment } from '../segments/segment.ts'

@@ -1,4 +1,5 @@
-import { assert, DiskError, type Logger } from '../../../base/index.ts'
+import { assert, type Logger } from '../../../base/index.ts'
+import { DiskError } from '../../../base/runtime/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import type { RestoredRecords } from '../restored-records.ts'
 import type { Segment } from '../segments/segment.ts'

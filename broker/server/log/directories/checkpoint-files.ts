@@ -2,7 +2,9 @@
  * Reads and writes the offset checkpoints of a log directory. A checkpoint is written only if it has changed. It is
  * written without an fsync, because a lost checkpoint only makes recovery slower.
  */
-import type { Disk, Logger } from '../../../base/index.ts'
+
+import type { Logger } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
 import {
   formatOffsetCheckpoint,
   parseOffsetCheckpoint,

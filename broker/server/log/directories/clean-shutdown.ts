@@ -2,7 +2,7 @@
  * The file that lets the next start skip recovery. It exists only between a complete close and the next open. As in
  * Kafka, it contains the broker epoch, which proves to the controller that the logs have lost nothing (KIP-966).
  */
-import type { Disk } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
 import { CLEAN_WITHOUT_EPOCH, NO_BROKER_EPOCH } from '../../../model/index.ts'
 import { CLEAN_SHUTDOWN_FILE } from '../checkpoint.ts'
 

@@ -5,7 +5,8 @@
  * replica. Source: KIP-113.
  */
 
-import { describeError, type Logger, type Runtime } from '../../../base/index.ts'
+import { describeError, type Logger } from '../../../base/index.ts'
+import type { Runtime } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import { readPartitionMetadata, writePartitionMetadata } from '../checkpoint.ts'

@@ -7,7 +7,8 @@
  * has failed.
  */
 
-import { assert, type DiskError, describeError, type Logger, MIB, type Runtime } from '../../../base/index.ts'
+import { assert, describeError, type Logger, MIB } from '../../../base/index.ts'
+import type { DiskError, Runtime } from '../../../base/runtime/index.ts'
 import { NO_BROKER_EPOCH } from '../../../model/index.ts'
 import { KafkaError, type Uuid, ZERO_UUID } from '../../../protocol/index.ts'
 import { Timer } from '../../metrics/histogram.ts'

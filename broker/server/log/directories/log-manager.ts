@@ -1,13 +1,5 @@
-import {
-  assert,
-  type CancelTimer,
-  DiskError,
-  type DiskSpace,
-  describeError,
-  type Logger,
-  type Runtime,
-  runInSlices,
-} from '../../../base/index.ts'
+import { assert, type CancelTimer, describeError, type Logger, runInSlices } from '../../../base/index.ts'
+import { DiskError, type DiskSpace, type Runtime } from '../../../base/runtime/index.ts'
 import { NO_BROKER_EPOCH } from '../../../model/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import { readPartitionMetadata, readTextIfExists, writePartitionMetadata } from '../checkpoint.ts'

@@ -3,7 +3,7 @@
  * Windows ignore letter case, so `orders-0` and `Orders-0` are one folder there. Kafka fails on such a disk. Loupe
  * names the second folder `Orders+1-0`, because `+` cannot occur in a topic name.
  */
-import type { Disk } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
 import { parsePartitionDirectoryName, partitionDirectoryName } from '../segments/segment-names.ts'
 
 /** Finds the folder of a partition. */

@@ -1,5 +1,4 @@
-import { readClampedInt64, readInt64, writeInt64 } from '../../../base/index.ts'
-import { crc32c } from '../../../protocol/index.ts'
+import { crc32c, readClampedInt64, readInt64, writeInt64 } from '../../../protocol/index.ts'
 import { type ProducerEntry, sequenceAfter } from './producer-state.ts'
 
 /**

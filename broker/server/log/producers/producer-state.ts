@@ -1,5 +1,11 @@
-import { assert, type Int64, subtractInt64 } from '../../../base/index.ts'
-import { type BatchHeader, KafkaError, type TransactionMarker } from '../../../protocol/index.ts'
+import { assert } from '../../../base/index.ts'
+import {
+  type BatchHeader,
+  type Int64,
+  KafkaError,
+  subtractInt64,
+  type TransactionMarker,
+} from '../../../protocol/index.ts'
 import type { ProducerStateView } from '../log-types.ts'
 import { type UnverifiedBatch, type VerificationGuard, VerificationStates } from './verification-states.ts'
 

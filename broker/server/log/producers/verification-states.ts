@@ -1,5 +1,5 @@
-import { BoundedCache, type Int64 } from '../../../base/index.ts'
-import type { BatchHeader } from '../../../protocol/index.ts'
+import { BoundedCache } from '../../../base/index.ts'
+import type { BatchHeader, Int64 } from '../../../protocol/index.ts'
 
 /**
  * Transaction verification (KIP-890): before the leader appends a transaction's first batch, it asks the transaction

@@ -1,4 +1,4 @@
-import type { Disk } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
 import { readPartitionMetadata } from '../checkpoint.ts'
 import { readRemoteCheckpoint } from './remote-checkpoint.ts'
 import { parseManifestNames } from './remote-segment.ts'

@@ -1,4 +1,5 @@
-import { type Clock, type Disk, DiskError, delay, type ObjectStore } from '../../../base/index.ts'
+import { type Clock, delay } from '../../../base/index.ts'
+import { type Disk, DiskError, type ObjectStore } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 import type { MountGuard } from './mount-guard.ts'
 

@@ -5,8 +5,9 @@
  * and only after the checkpoint names these copies. A copy is confirmed only if it ends with a batch of this log.
  */
 
-import { assert, type Disk, type Int64, type Logger } from '../../../base/index.ts'
-import { type BatchHeader, KafkaError, tryReadBatchHeader } from '../../../protocol/index.ts'
+import { assert, type Logger } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
+import { type BatchHeader, type Int64, KafkaError, tryReadBatchHeader } from '../../../protocol/index.ts'
 import { localRetentionOf } from '../../config/log-config.ts'
 import type { LeaderEpochs } from '../leader-epochs.ts'
 import type { OwningLog, TimestampedOffset } from '../log-types.ts'

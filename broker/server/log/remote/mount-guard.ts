@@ -3,7 +3,7 @@
  * folder, so the folder of a cluster must exist once it was used. An empty file in the data of the cluster records that use.
  */
 import { createHash } from 'node:crypto'
-import { type Disk, DiskError } from '../../../base/index.ts'
+import { type Disk, DiskError } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 
 interface GuardedPlace {

@@ -2,7 +2,7 @@
  * The file in a partition directory that describes the log below its first local segment. It is synced before a local
  * segment is deleted, because recovery cannot rebuild its content from the remaining segments.
  */
-import type { Disk } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
 import { replaceWithoutSync } from '../checkpoint.ts'
 import type { LeaderEpochs } from '../leader-epochs.ts'
 import { segmentFileName } from '../segments/segment-names.ts'

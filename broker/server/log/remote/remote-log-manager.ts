@@ -3,14 +3,8 @@
  * Without a tiered replica, there is no timer and the store is not opened. See docs/internals/tiered-storage.md.
  */
 
-import {
-  backoffMs,
-  type CancelTimer,
-  DiskError,
-  type Logger,
-  type Runtime,
-  SECOND_MS,
-} from '../../../base/index.ts'
+import { backoffMs, type CancelTimer, type Logger, SECOND_MS } from '../../../base/index.ts'
+import { DiskError, type Runtime } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 import { Meter } from '../../metrics/meter.ts'
 import type { PartitionLog } from '../partition-log.ts'

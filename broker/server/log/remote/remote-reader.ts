@@ -1,14 +1,17 @@
 /** Reads the remote part of logs, by offset and by timestamp. Every object is checked against its checksum. */
+
+import { assert, type Clock, MIB } from '../../../base/index.ts'
 import {
   allocateUnpooled,
-  assert,
-  type Clock,
+  crc32c,
+  forEachRecord,
   type Int64,
   int64FromJson,
-  MIB,
+  KafkaError,
   maxInt64,
-} from '../../../base/index.ts'
-import { crc32c, forEachRecord, KafkaError, readBatchHeader, splitBatches } from '../../../protocol/index.ts'
+  readBatchHeader,
+  splitBatches,
+} from '../../../protocol/index.ts'
 import type { ReadOptions, ReadResult, TimestampedOffset } from '../log-types.ts'
 import type { PartitionLog } from '../partition-log.ts'
 import { EMPTY_READ_RESULT } from '../segments/segment-reads.ts'

@@ -2,7 +2,7 @@
  * A segment in the remote tier, and the names of its objects. The name of a manifest contains the whole
  * `RemoteSegment`, so that one listing describes a partition. Names are in lower case, for folders that ignore case.
  */
-import { type Int64, int64FromJson } from '../../../base/index.ts'
+import { type Int64, int64FromJson } from '../../../protocol/index.ts'
 import type { EpochEntry } from '../checkpoint.ts'
 
 /** The offsets [baseOffset, endOffset). */

@@ -1,10 +1,5 @@
-import {
-  AssertionError,
-  type Clock,
-  describeError,
-  type ObjectStore,
-  SECOND_MS,
-} from '../../../base/index.ts'
+import { AssertionError, type Clock, describeError, SECOND_MS } from '../../../base/index.ts'
+import type { ObjectStore } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 
 /** Below the default request timeout of clients, so that they receive the error. */

@@ -1,4 +1,5 @@
-import { describeError, type ObjectStore, type Runtime } from '../../../base/index.ts'
+import { describeError } from '../../../base/index.ts'
+import type { ObjectStore, Runtime } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 import { awsS3Url, HttpClient, type S3Bucket, type S3Request, signS3Request } from '../../../system/index.ts'
 import { MAX_STORED_BATCH_BYTES } from '../segments/batch-walk.ts'

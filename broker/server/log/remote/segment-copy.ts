@@ -1,5 +1,14 @@
-import { type Int64, int64ToJson, MIB, maxInt64 } from '../../../base/index.ts'
-import { type BatchHeader, crc32c, isCrcValid, KafkaError, splitBatches } from '../../../protocol/index.ts'
+import { MIB } from '../../../base/index.ts'
+import {
+  type BatchHeader,
+  crc32c,
+  type Int64,
+  int64ToJson,
+  isCrcValid,
+  KafkaError,
+  maxInt64,
+  splitBatches,
+} from '../../../protocol/index.ts'
 import type { PartitionLog } from '../partition-log.ts'
 import { readMaxTimestamp } from '../record-times.ts'
 import {

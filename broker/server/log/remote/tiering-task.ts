@@ -2,7 +2,7 @@
  * The periodic work for one replica. The leader copies segments and applies the total retention; every replica applies
  * the local retention. A pass that has nothing to do does not call the store.
  */
-import type { Runtime } from '../../../base/index.ts'
+import type { Runtime } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 import type { PartitionLog } from '../partition-log.ts'
 import type { RemoteStore } from './remote-store.ts'

@@ -1,4 +1,5 @@
-import { type DiskFile, KIB, MIB } from '../../../base/index.ts'
+import { KIB, MIB } from '../../../base/index.ts'
+import type { DiskFile } from '../../../base/runtime/index.ts'
 import {
   BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,

@@ -1,5 +1,4 @@
-import { type Int64, maxInt64, subtractInt64 } from '../../../base/index.ts'
-import type { BatchHeader } from '../../../protocol/index.ts'
+import { type BatchHeader, type Int64, maxInt64, subtractInt64 } from '../../../protocol/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import { agingStartMs, type RestoredRecords } from '../restored-records.ts'
 import type { Segment } from './segment.ts'

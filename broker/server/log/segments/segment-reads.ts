@@ -1,5 +1,4 @@
-import type { Int64 } from '../../../base/index.ts'
-import { forEachRecord } from '../../../protocol/index.ts'
+import { forEachRecord, type Int64 } from '../../../protocol/index.ts'
 import type { ReadOptions, ReadResult, TimestampedOffset } from '../log-types.ts'
 import type { LocatedBatch, Segment } from './segment.ts'
 

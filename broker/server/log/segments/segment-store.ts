@@ -1,5 +1,6 @@
-import { assert, DiskError, type Int64, type Logger, subtractInt64 } from '../../../base/index.ts'
-import type { BatchHeader } from '../../../protocol/index.ts'
+import { assert, type Logger } from '../../../base/index.ts'
+import { DiskError } from '../../../base/runtime/index.ts'
+import { type BatchHeader, type Int64, subtractInt64 } from '../../../protocol/index.ts'
 import type { LogConfig } from '../../config/log-config.ts'
 import type { CleanedSegment } from '../compaction/cleaned-segment.ts'
 import type { FileHandles } from '../file-handles.ts'

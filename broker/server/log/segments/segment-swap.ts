@@ -1,4 +1,5 @@
-import type { Disk, Logger } from '../../../base/index.ts'
+import type { Logger } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 import { walkHeaders } from './batch-walk.ts'
 import { SEGMENT_FILE_KINDS } from './segment.ts'

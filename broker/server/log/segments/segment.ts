@@ -1,13 +1,15 @@
+import { assert, KIB } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
 import {
   allocateUnpooled,
-  assert,
-  type Disk,
+  BATCH_HEADER_BYTES,
+  type BatchHeader,
   type Int64,
-  KIB,
+  KafkaError,
   maxInt64,
+  readBatchHeader,
   subtractInt64,
-} from '../../../base/index.ts'
-import { BATCH_HEADER_BYTES, type BatchHeader, KafkaError, readBatchHeader } from '../../../protocol/index.ts'
+} from '../../../protocol/index.ts'
 import type { FileHandles } from '../file-handles.ts'
 import { readMaxTimestamp } from '../record-times.ts'
 import { findCutOffBatch, scanBatches, walkHeaders } from './batch-walk.ts'

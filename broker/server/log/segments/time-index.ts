@@ -1,4 +1,5 @@
-import { assert, type Int64, readInt64, writeInt64 } from '../../../base/index.ts'
+import { assert } from '../../../base/index.ts'
+import { type Int64, readInt64, writeInt64 } from '../../../protocol/index.ts'
 import type { FileHandles } from '../file-handles.ts'
 import { IndexFile } from './index-file.ts'
 

@@ -1,4 +1,5 @@
-import { type Disk, type Int64, readClampedInt64, readInt64, writeInt64 } from '../../../base/index.ts'
+import type { Disk } from '../../../base/runtime/index.ts'
+import { type Int64, readClampedInt64, readInt64, writeInt64 } from '../../../protocol/index.ts'
 import type { FileHandles } from '../file-handles.ts'
 import { parseSegmentFileName, segmentFileName } from './segment-names.ts'
 

@@ -5,14 +5,14 @@
  * When the network partition ends, connections that have lost data are closed.
  */
 
+import type { Clock } from '../../../base/index.ts'
 import {
-  type Clock,
   type ConnectionHandler,
   ForwardingConnection,
   type Network,
   type NetworkConnection,
   NetworkError,
-} from '../../../base/index.ts'
+} from '../../../base/runtime/index.ts'
 
 /** A network whose connections to some ports can be blocked. */
 export class BlockableNetwork implements Network {

@@ -3,14 +3,8 @@
  * directions of the connections that it has opened, so a round trip takes twice the delay. Bytes keep their order, also
  * when the delay changes.
  */
-import {
-  type CancelTimer,
-  type Clock,
-  type ConnectionHandler,
-  MIB,
-  type Network,
-  type NetworkConnection,
-} from '../../../base/index.ts'
+import { type CancelTimer, type Clock, MIB } from '../../../base/index.ts'
+import type { ConnectionHandler, Network, NetworkConnection } from '../../../base/runtime/index.ts'
 
 /** Maximum bytes in flight in each direction of a connection. Like a TCP window, it limits the throughput. */
 export const WINDOW_BYTES = 16 * MIB

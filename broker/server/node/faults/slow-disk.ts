@@ -2,7 +2,8 @@
  * A disk with additional latency for each write and flush. Synchronous writes block the thread for that time, as a slow
  * device would.
  */
-import { type Clock, type Disk, type DiskFile, delay } from '../../../base/index.ts'
+import { type Clock, delay } from '../../../base/index.ts'
+import type { Disk, DiskFile } from '../../../base/runtime/index.ts'
 
 /** The options of `createSlowDisk`. */
 export interface SlowDiskOptions {

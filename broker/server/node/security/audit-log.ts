@@ -3,7 +3,8 @@
  * record with a `count` field. Requests never wait for the audit log. If decisions cannot be written, the broker logs a
  * warning.
  */
-import { describeError, type Logger, type Runtime, SECOND_MS } from '../../../base/index.ts'
+import { describeError, type Logger, SECOND_MS } from '../../../base/index.ts'
+import type { Runtime } from '../../../base/runtime/index.ts'
 import { KafkaClient } from '../../../client/index.ts'
 import type { AuditEvent, AuditListener } from '../../../security/index.ts'
 

@@ -1,6 +1,7 @@
 /** Creates the security settings of listeners from the options and configs of a node. */
 
-import { assert, type Clock, type Logger, type TlsServerOptions } from '../../../base/index.ts'
+import { assert, type Clock, type Logger } from '../../../base/index.ts'
+import type { TlsServerOptions } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 import {
   AccessControl,

@@ -1,5 +1,5 @@
 /** The credentials that a node uses for its own connections, and the credentials of the configured users. */
-import type { Runtime } from '../../../base/index.ts'
+import type { Runtime } from '../../../base/runtime/index.ts'
 import { type ClientAccess, createSecuredNetwork } from '../../../client/index.ts'
 import type { UserScramCredentialRecord } from '../../../protocol/generated/user-scram-credential-record.ts'
 import { createScramCredential, SCRAM_MECHANISMS, type ScramName } from '../../../security/index.ts'

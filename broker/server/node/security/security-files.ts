@@ -1,7 +1,7 @@
 /** Reads security files: key stores, trust stores and OAuth verification keys. */
 import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { TlsIdentity } from '../../../base/index.ts'
+import type { TlsIdentity } from '../../../base/runtime/index.ts'
 import { KafkaError } from '../../../protocol/index.ts'
 import {
   KeyStoreError,

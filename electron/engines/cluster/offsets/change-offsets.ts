@@ -1,7 +1,8 @@
 /** Checks a change of offsets against the group, and converts between the forms of offsets. */
 
-import { clampInt64, type Int64, int64FromJson, int64ToJson, partitionKey } from '#broker/base'
+import { partitionKey } from '#broker/base'
 import { formatNames } from '#broker/data'
+import { clampInt64, type Int64, int64FromJson, int64ToJson } from '#broker/protocol'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
 import type { OffsetsResult } from '#contract/kafka/offsets'

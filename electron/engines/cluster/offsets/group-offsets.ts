@@ -2,9 +2,8 @@
  * Reads groups and their offsets: start offsets for share groups, and committed offsets for all other groups.
  */
 
-import { clampInt64, type Int64 } from '#broker/base'
 import type { CommittedOffset, GroupDescription, KafkaClient, ShareOffset } from '#broker/client'
-import type { KafkaError } from '#broker/protocol'
+import { clampInt64, type Int64, type KafkaError } from '#broker/protocol'
 
 /** Timeout of requests to a group coordinator. It is long, because the request cannot be retried on another broker. */
 export const COORDINATOR_TIMEOUT_MS = 10_000

@@ -3,9 +3,9 @@
  * the log start offset and the log end offset.
  */
 
-import { type Int64, partitionKey } from '#broker/base'
+import { partitionKey } from '#broker/base'
 import type { ClusterMetadata, GroupDescription, KafkaClient } from '#broker/client'
-import { KafkaError } from '#broker/protocol'
+import { type Int64, KafkaError } from '#broker/protocol'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from './group-offsets.ts'
 import { readRangesWith, toLeaderErrors } from './read-offsets.ts'
 

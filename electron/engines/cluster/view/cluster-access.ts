@@ -3,7 +3,8 @@
  * connections service implements this interface. This file also converts Kafka errors to messages for the user.
  */
 
-import { describeError, NetworkError } from '#broker/base'
+import { describeError } from '#broker/base'
+import { NetworkError } from '#broker/base/runtime'
 import type { ClientAccess } from '#broker/client'
 import { asSentence } from '#broker/data'
 import { KafkaError } from '#broker/protocol'

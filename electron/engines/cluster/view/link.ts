@@ -3,15 +3,14 @@
  * close them. It sees Kafka's frames after TLS and the login. Its clients take their time limits from what it measures.
  */
 
+import { BoundedCache, type Clock } from '#broker/base'
 import {
-  BoundedCache,
-  type Clock,
   type ConnectionHandler,
   ForwardingConnection,
   type Network,
   type NetworkConnection,
   NetworkError,
-} from '#broker/base'
+} from '#broker/base/runtime'
 import { BrokerStates, type KafkaClient, type StateChange } from '#broker/client'
 import type { TrafficCount, TrafficPurpose } from '#contract/types/traffic'
 

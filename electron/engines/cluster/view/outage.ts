@@ -1,6 +1,7 @@
 /** Lets work that takes long wait for a remote cluster whose link has dropped, or whose broker restarts. */
 
-import { backoffMs, delay, MINUTE_MS, type Runtime } from '#broker/base'
+import { backoffMs, delay, MINUTE_MS } from '#broker/base'
+import type { Runtime } from '#broker/base/runtime'
 import { type ClusterMetadata, type KafkaClient, SilentBrokerError } from '#broker/client'
 import { KafkaError } from '#broker/protocol'
 import { systemRuntime } from '#broker/system'

@@ -1,7 +1,6 @@
 /** Joins the links of worker threads to the connections of the main thread: traffic goes up, orders come down, and the states of brokers go both ways. */
 import { BroadcastChannel } from 'node:worker_threads'
-import type { KafkaClientOptions, StateChange } from '#broker/client'
-import { createClientRuntime } from '#broker/launch'
+import { createClientRuntime, type KafkaClientOptions, type StateChange } from '#broker/client'
 import type { TrafficCount, TrafficPurpose } from '#contract/types/traffic'
 import type { ClusterAddress } from './cluster-access.ts'
 import { type CountTraffic, Link, type LinkOrder } from './link.ts'

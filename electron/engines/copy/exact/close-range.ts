@@ -6,11 +6,12 @@
  * - A transaction that is still open in the source stays open. If it began before the range, an empty batch stands for it.
  */
 
-import { assert, delay, type Int64 } from '#broker/base'
+import { assert, delay } from '#broker/base'
 import {
   type BatchHeader,
   decodeMarker,
   encodeMarkerBatch,
+  type Int64,
   NO_TIMESTAMP,
   writeBaseOffset,
 } from '#broker/protocol'

@@ -1,13 +1,16 @@
 /** Cuts a batch to a range and replaces parts of its records. Offsets, timestamps, the codec and the producer stay. */
-import { assert, type Int64, maxInt64, subtractInt64 } from '#broker/base'
+import { assert } from '#broker/base'
 import {
   BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
   BatchRecordReader,
   finishBatch,
+  type Int64,
+  maxInt64,
   NO_TIMESTAMP,
   type RecordHeader,
   RecordView,
+  subtractInt64,
   varintSize,
   writeCrc,
   writeVarint,

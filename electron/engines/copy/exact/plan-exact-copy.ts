@@ -1,9 +1,10 @@
 /** Decides which offsets of which partitions a copy takes, and estimates their size from a small sample. */
 
 import { randomUUID } from 'node:crypto'
-import { clampInt64, GIB, int64FromJson, KIB, MIB } from '#broker/base'
+import { GIB, KIB, MIB } from '#broker/base'
 import { throwFirstError } from '#broker/client'
 import { formatInteger } from '#broker/data'
+import { clampInt64, int64FromJson } from '#broker/protocol'
 import { MAX_COPY_BYTES } from '#broker/server'
 import { advice, approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'

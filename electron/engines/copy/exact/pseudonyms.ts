@@ -4,7 +4,8 @@
  * permutation, so equal values stay equal and different keys stay different. Only times can collide.
  */
 import { hash, randomBytes } from 'node:crypto'
-import { BoundedCache, int64FromJson, readInt64, writeInt64 } from '#broker/base'
+import { BoundedCache } from '#broker/base'
+import { int64FromJson, readInt64, writeInt64 } from '#broker/protocol'
 
 const FEISTEL_ROUNDS = 4
 const MAX_CACHED_TEXTS = 20_000

@@ -1,8 +1,7 @@
 /** Reads the group and the topics of a copy. A consumer's rights are enough, and a note names what they do not show. */
 
-import { int64ToJson } from '#broker/base'
 import { type GroupDescription, throwFirstError } from '#broker/client'
-import type { KafkaError } from '#broker/protocol'
+import { int64ToJson, type KafkaError } from '#broker/protocol'
 import {
   CONFIG_SOURCES,
   type CopyManifest,

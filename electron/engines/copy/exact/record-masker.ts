@@ -4,10 +4,16 @@
  * Invariant: a piece that is listed as replaced is in a key, a value or a header that gets new bytes.
  */
 import { randomBytes } from 'node:crypto'
-import { assert, readInt64 } from '#broker/base'
+import { assert } from '#broker/base'
 import { MASK, ValueView } from '#broker/data'
 import { isVendorKey, readText } from '#broker/data/serde'
-import { type RecordHeader, type RecordView, readSchemaFrame, SCHEMA_HEADERS } from '#broker/protocol'
+import {
+  type RecordHeader,
+  type RecordView,
+  readInt64,
+  readSchemaFrame,
+  SCHEMA_HEADERS,
+} from '#broker/protocol'
 import type { MaskingRules } from '#contract/app/settings'
 import {
   type CopyPlace,

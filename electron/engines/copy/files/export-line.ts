@@ -1,10 +1,9 @@
 /** Converts records to the lines of an export. */
 
-import { int64ToJson } from '#broker/base'
 import { MASK } from '#broker/data'
 import type { MaskContext, Masker } from '#broker/data/masking'
 import { isJson, readText } from '#broker/data/serde'
-import type { SchemaIdOrGuid } from '#broker/protocol'
+import { int64ToJson, type SchemaIdOrGuid } from '#broker/protocol'
 import type { FileTarget } from '#contract/kafka/copy'
 import {
   recordAsCsv,

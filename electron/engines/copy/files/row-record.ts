@@ -1,10 +1,9 @@
 /** Converts the row of a file to a record. */
 
 import { isUtf8 } from 'node:buffer'
-import { int64FromJson } from '#broker/base'
 import { NANOS_PER_MS, parseEpoch, parseIsoTimeMs, quoteValue } from '#broker/data'
 import { isJson } from '#broker/data/serde'
-import type { RecordHeader } from '#broker/protocol'
+import { int64FromJson, type RecordHeader } from '#broker/protocol'
 import type { ColumnMapping } from '#contract/kafka/copy'
 import { Int64 } from '#contract/values'
 import { normalizeColumnName } from '#logic/files/text-table'

@@ -1,9 +1,8 @@
 /** A record while the rules change it. A part that no rule changes keeps its bytes. */
 
-import type { Int64 } from '#broker/base'
 import { MASK } from '#broker/data'
 import { type InnerParts, isJson, type SchemaCodec } from '#broker/data/serde'
-import type { RecordHeader } from '#broker/protocol'
+import type { Int64, RecordHeader } from '#broker/protocol'
 import type { PayloadPart } from '../../decode/index.ts'
 import { findFileCodec } from '../exact/schema-names.ts'
 import type { PayloadReader } from '../payload-reader.ts'

@@ -1,6 +1,8 @@
 /** Reads and writes what Java's IntegerSerializer and LongSerializer write. */
-import { int64FromJson, LONG_BYTES, readInt64, writeInt64 } from '#broker/base'
+
+import { LONG_BYTES } from '#broker/base'
 import { readText } from '#broker/data/serde'
+import { int64FromJson, readInt64, writeInt64 } from '#broker/protocol'
 
 /** Returns the digits of 4 or 8 bytes that are no text. With `isCertain`, bytes that look like text count too. */
 export function readIntegerBytes(bytes: Buffer, isCertain = false): string | null {

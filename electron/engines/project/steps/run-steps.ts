@@ -5,8 +5,8 @@
  */
 
 import { assertNever, waitUntil } from '#broker/base'
-import { KafkaClient, throwFirstError } from '#broker/client'
-import { createClientRuntime, internalAccessOf } from '#broker/launch'
+import { createClientRuntime, KafkaClient, throwFirstError } from '#broker/client'
+import { internalAccessOf } from '#broker/launch'
 import { KafkaError } from '#broker/protocol'
 import type { LocalCluster } from '#broker/server'
 import { systemClock } from '#broker/system'

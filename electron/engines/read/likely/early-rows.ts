@@ -2,7 +2,7 @@
  * The rows that a search has sent before their turn. They count towards its limit only when the search has come as far, so a search
  * that stops at its limit has sent at least the rows that it would have sent without them.
  */
-import { type Int64, int64FromJson } from '#broker/base'
+import { type Int64, int64FromJson } from '#broker/protocol'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { Direction, PartitionCursor } from '../scan/scan-cursor.ts'
 

@@ -1,7 +1,6 @@
 /** Creates the row that the message grid shows for a record. */
 
-import { int64ToJson } from '#broker/base'
-import type { BatchHeader, RecordView } from '#broker/protocol'
+import { type BatchHeader, int64ToJson, type RecordView } from '#broker/protocol'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { DecodedPayload, PayloadPart } from '../../decode/index.ts'

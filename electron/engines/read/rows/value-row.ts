@@ -2,7 +2,7 @@
  * A row with only the whole value, for `toValueLines`. Printable ASCII stays bytes. The kind of a text does not tell JSON
  * from other text, which would need a parse.
  */
-import { int64ToJson } from '#broker/base'
+import { int64ToJson } from '#broker/protocol'
 import type { PayloadPreview, ScanInput } from '#contract/kafka/messages'
 import { isUtf8 } from '../../decode/index.ts'
 import { compileTimeRange } from '../time-range.ts'

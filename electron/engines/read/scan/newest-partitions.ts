@@ -4,8 +4,8 @@
  * (KIP-734) is a bound for all its rows, also if timestamps are out of order, so the rows and their order do not change.
  */
 
-import { int64FromJson, MIB, partitionKey } from '#broker/base'
-import { KafkaError, MAX_TIMESTAMP } from '#broker/protocol'
+import { MIB, partitionKey } from '#broker/base'
+import { int64FromJson, KafkaError, MAX_TIMESTAMP } from '#broker/protocol'
 import type { OffsetSource } from '../../cluster/index.ts'
 import type { TopicPlan } from '../scan-ranges.ts'
 import type { PartitionCursor } from './scan-cursor.ts'

@@ -5,8 +5,9 @@
  * window forward, and returns its rows in reverse. Both pass over the offsets that were read before their turn.
  */
 
-import { assert, type Int64, int64FromJson } from '#broker/base'
+import { assert } from '#broker/base'
 import type { PartitionReader, UnreadableBatch } from '#broker/client'
+import { type Int64, int64FromJson } from '#broker/protocol'
 import type { PartitionProgress, RecordPreview, ScanRange, SkippedBatches } from '#contract/kafka/messages'
 import { OffsetSet } from '#logic/records/offset-set'
 import { ArrivalTimes } from '#logic/records/scan-order'

@@ -1,6 +1,7 @@
 /** Merges the rows of all partitions by timestamp. The rows of one partition keep their order. */
 
-import { createMinHeap, type Int64, int64FromJson } from '#broker/base'
+import { createMinHeap } from '#broker/base'
+import { type Int64, int64FromJson } from '#broker/protocol'
 import type { RecordPreview } from '#contract/kafka/messages'
 import type { Direction, PartitionCursor } from './scan-cursor.ts'
 

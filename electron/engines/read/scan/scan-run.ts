@@ -3,11 +3,17 @@
  * for a few milliseconds at a time, so that other work in the thread can run.
  */
 
-import { assert, type Clock, type Int64 } from '#broker/base'
+import { assert, type Clock } from '#broker/base'
 import { type FetchedBatches, PartitionReader, type RecordReader, type RecordVisitor } from '#broker/client'
 import { showsMask } from '#broker/data'
 import type { Masker } from '#broker/data/masking'
-import { type BatchHeader, KafkaError, type RecordView, type SchemaIdOrGuid } from '#broker/protocol'
+import {
+  type BatchHeader,
+  type Int64,
+  KafkaError,
+  type RecordView,
+  type SchemaIdOrGuid,
+} from '#broker/protocol'
 import type { RecordPreview, ScanRange } from '#contract/kafka/messages'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import {

@@ -4,7 +4,7 @@
  */
 import net from 'node:net'
 import { unescape } from 'node:querystring'
-import type { ProxyServer } from '#broker/base'
+import type { ProxyServer } from '#broker/base/runtime'
 import { AppError } from '#contract/errors'
 import { SHELL_PROXY_PREFIX } from '../../../platform/login-shell.ts'
 

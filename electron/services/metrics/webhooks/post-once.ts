@@ -1,5 +1,6 @@
 /** Sends one post to a webhook, and tells which refusals last. */
-import { MIB, NetworkError } from '#broker/base'
+import { MIB } from '#broker/base'
+import { NetworkError } from '#broker/base/runtime'
 import { findServiceError, splitLogin } from '#broker/system'
 import type { Platform } from '../../../platform/platform.ts'
 import { requestText } from '../http-text.ts'

@@ -1,6 +1,5 @@
 /** Converts the values of a database to Connect's data, for the JDBC source. */
 
-import { toInt64 } from '../../../../base/index.ts'
 import {
   DataError,
   Decimal,
@@ -13,6 +12,7 @@ import {
   type TimeZone,
   type Value,
 } from '../../../../data/serde/index.ts'
+import { toInt64 } from '../../../../protocol/index.ts'
 import type { Column, ColumnKind } from './database.ts'
 import { DAY_NANOS, findJumpNanos, parseNanos, toInstantNanos, toLocalNanos } from './sql-times.ts'
 

@@ -1,6 +1,5 @@
 /** Reads the rows of one table or query that come after its offset. */
 
-import type { Int64 } from '../../../../base/index.ts'
 import { quoteValue } from '../../../../data/index.ts'
 import {
   DataError,
@@ -11,6 +10,7 @@ import {
   type TimeZone,
   UTC,
 } from '../../../../data/serde/index.ts'
+import type { Int64 } from '../../../../protocol/index.ts'
 import { ConfigError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

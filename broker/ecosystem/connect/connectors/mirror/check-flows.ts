@@ -1,5 +1,6 @@
 /** Checks the flows of a MirrorMaker 2 file as the app checks a mirror, before one of them writes. */
-import { type Clock, type Network, partitionKey, type Random } from '../../../../base/index.ts'
+import { type Clock, partitionKey, type Random } from '../../../../base/index.ts'
+import type { Network } from '../../../../base/runtime/index.ts'
 import {
   type ClusterMetadata,
   type KafkaClient,

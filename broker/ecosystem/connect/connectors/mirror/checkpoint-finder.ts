@@ -1,7 +1,8 @@
 /** Reads the offsets of the source's groups, and translates them. */
 
-import { clampInt64, MINUTE_MS } from '../../../../base/index.ts'
+import { MINUTE_MS } from '../../../../base/index.ts'
 import type { CompactedTopicReader } from '../../../../client/index.ts'
+import { clampInt64 } from '../../../../protocol/index.ts'
 import { toCheckpointKey } from './group-offset-writer.ts'
 import { type Checkpoint, decodeOffsetSync } from './mirror-records.ts'
 import { createSchedule, readIntervalMs } from './mirror-settings.ts'

@@ -2,9 +2,10 @@
  * The heartbeats, offset syncs and checkpoints of MirrorMaker 2, with its bytes as keys and values. A decoder returns
  * null for a tombstone, and for bytes that are not such a record.
  */
-import { clampInt64 } from '../../../../base/index.ts'
+
 import type { TopicPartition } from '../../../../client/index.ts'
 import {
+  clampInt64,
   KafkaError,
   Reader,
   RecordCursor,

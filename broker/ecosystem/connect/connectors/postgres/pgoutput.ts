@@ -1,6 +1,7 @@
 /** Decodes the messages of `pgoutput`, protocol version 1. */
-import { clampInt64, type Int64, readInt64 } from '../../../../base/index.ts'
+
 import { ConnectError } from '../../../../data/serde/index.ts'
+import { clampInt64, type Int64, readInt64 } from '../../../../protocol/index.ts'
 import type { RelationColumn, TableName } from './postgres-catalog.ts'
 
 /** PostgreSQL counts microseconds from the year 2000. */

@@ -1,6 +1,7 @@
 /** What the snapshot and the stream of one task share, and the `source` block of their events. */
-import type { Int64 } from '../../../../base/index.ts'
+
 import { OPTIONAL_STRING_SCHEMA, type Schema, STRING_SCHEMA, Struct } from '../../../../data/serde/index.ts'
+import type { Int64 } from '../../../../protocol/index.ts'
 import type { OffsetFields, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { type ChangeEvents, DEBEZIUM_VERSION, SOURCE_FIELDS, structOf } from '../debezium/change-events.ts'

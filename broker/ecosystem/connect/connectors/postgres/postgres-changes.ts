@@ -2,7 +2,8 @@
  * Turns the replication stream into change events. PostgreSQL resends whole transactions, so an offset inside one names
  * the end of the previous transaction and the last event, and a restart skips up to that event.
  */
-import { BoundedCache, type Int64, readInt64 } from '../../../../base/index.ts'
+import { BoundedCache } from '../../../../base/index.ts'
+import { type Int64, readInt64 } from '../../../../protocol/index.ts'
 import type { ConnectRecord, OffsetFields, SourceBatch } from '../../plugin.ts'
 import type { Signals } from '../debezium/signals.ts'
 import type { StreamPosition, TableSnapshots } from '../debezium/table-snapshots.ts'

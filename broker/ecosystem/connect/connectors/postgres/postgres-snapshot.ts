@@ -1,5 +1,7 @@
 /** Reads the existing rows of all captured tables in one transaction, a page at a time. */
-import { type Int64, MIB } from '../../../../base/index.ts'
+
+import { MIB } from '../../../../base/index.ts'
+import type { Int64 } from '../../../../protocol/index.ts'
 import { RetriableError } from '../../errors.ts'
 import type { SourceBatch } from '../../plugin.ts'
 import { limitFetch } from '../debezium/capture-settings.ts'

@@ -1,8 +1,9 @@
 /** Parses the text forms of PostgreSQL's values, with the session settings of `postgres-client.ts`. */
 
-import { DAY_MS, type Int64, toInt64 } from '../../../../base/index.ts'
+import { DAY_MS } from '../../../../base/index.ts'
 import { quoteValue } from '../../../../data/index.ts'
 import { DataError } from '../../../../data/serde/index.ts'
+import { type Int64, toInt64 } from '../../../../protocol/index.ts'
 
 /** The calendar repeats after 400 years, which extends `Date` to all of PostgreSQL's years. */
 const CYCLE = { years: 400, days: 146_097 }

@@ -1,6 +1,7 @@
 /** Maps PostgreSQL's types to the schemas and values of Debezium. */
-import { DAY_MS, toInt64 } from '../../../../base/index.ts'
+import { DAY_MS } from '../../../../base/index.ts'
 import { LOGICAL_NAMES, type Schema, type Value, writeReadableJson } from '../../../../data/serde/index.ts'
+import { toInt64 } from '../../../../protocol/index.ts'
 import type { Settings } from '../../settings.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
 import { mapShapeType } from './postgres-shapes.ts'

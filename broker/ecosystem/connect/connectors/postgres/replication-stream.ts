@@ -1,5 +1,6 @@
 /** Receives a logical replication stream, and tells PostgreSQL only what Kafka has stored. */
-import { ChangeNotifier, type Clock, type Int64, MIB, writeInt64 } from '../../../../base/index.ts'
+import { ChangeNotifier, type Clock, MIB } from '../../../../base/index.ts'
+import { type Int64, writeInt64 } from '../../../../protocol/index.ts'
 import { RetriableError } from '../../errors.ts'
 import { POSTGRES_EPOCH_MICROS } from './pgoutput.ts'
 import { type PostgresSession, quoteIdentifier, toPostgresError } from './postgres-client.ts'

@@ -1,6 +1,7 @@
 /** Puts files into an S3 bucket, large ones in parts. */
 import { createHash } from 'node:crypto'
-import { describeError, MIB, MINUTE_MS, NetworkError } from '../../../../base/index.ts'
+import { describeError, MIB, MINUTE_MS } from '../../../../base/index.ts'
+import { NetworkError } from '../../../../base/runtime/index.ts'
 import { resolveAwsCredentials } from '../../../../client/index.ts'
 import { ConnectError } from '../../../../data/serde/index.ts'
 import { awsS3Url, type S3Request, signS3Request } from '../../../../system/index.ts'
