@@ -13,7 +13,7 @@ export function pruneTypes(folder: string, entries: readonly string[]): void {
   const visit = (file: string, names: readonly string[]) => {
     let text = fs.readFileSync(file, 'utf8')
     // An entry point keeps only the exports that public types use, because the others can need packages.
-    if (path.basename(file) === 'index.d.ts') {
+    if (['index.d.ts', 'server.d.ts'].includes(path.basename(file))) {
       const usedNames = new Set([...(namesByIndex.get(file) ?? []), ...names])
       namesByIndex.set(file, usedNames)
       text = text.replaceAll(/^export (?:type )?\{([^{}]*)\} from .*\n/gm, (line, list: string) =>

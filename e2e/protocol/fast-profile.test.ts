@@ -1,5 +1,5 @@
 /**
- * Tests controller and leader elections with the `fast` timing profile. `bench/failover` measures how long they take.
+ * Tests controller and leader elections with the `fast` timing profile. `npm run bench -- failover` measures how long they take.
  */
 import { describe, expect, it } from 'vitest'
 import { KafkaClient } from '#broker/client'

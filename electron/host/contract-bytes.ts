@@ -1,4 +1,7 @@
-/** Sends and receives the contract's `Bytes`. */
+/**
+ * Sends and receives the contract's `Bytes`, such as the lines of `loupe produce` and of a raw `consume`. A WebSocket carries
+ * them as base64, and within one thread both sides share their memory.
+ */
 import type { Bytes } from '#contract/values'
 
 /** JSON would otherwise have a number for each byte. */

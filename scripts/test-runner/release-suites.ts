@@ -15,35 +15,40 @@ export interface ReleaseSuite {
   readonly guards: readonly string[]
 }
 
-const wire = (...names: string[]) => names.map((name) => `e2e/wire/${name}.test.ts`)
-const specs = (...names: string[]) => names.map((name) => `e2e/specs/${name}.spec.ts`)
-const inFolder = (folder: string, ...names: string[]) =>
-  names.map((name) => `${folder}/${name}.integration.test.ts`)
-const app = (...names: string[]) => inFolder('electron/integration', ...names)
-const services = (...names: string[]) => names.map((name) => `electron/services/${name}/`)
-const features = (...names: string[]) => names.map((name) => `renderer/features/${name}/`)
+const inPattern =
+  (start: string, end: string) =>
+  (...names: string[]) =>
+    names.map((name) => start + name + end)
+const e2e = inPattern('e2e/', '.test.ts')
+const ui = inPattern('e2e/ui/', '.spec.ts')
+const beside = inPattern('', '.integration.test.ts')
+
+const CONNECT = 'broker/ecosystem/connect'
+const connectors = inPattern(`${CONNECT}/connectors/`, '/')
+const server = inPattern('broker/server/', '/')
+const engines = inPattern('electron/engines/', '/')
+const services = inPattern('electron/services/', '/')
+const features = inPattern('renderer/features/', '/')
+const BUILD = ['scripts/build.ts', 'scripts/entries.ts', 'scripts/packaging/', 'vite.']
 
 const FIXTURE_PATH = /^e2e[/]|[/]testing[/]/
 
-const CONNECT = 'broker/ecosystem/connect'
-const CONNECTORS = `${CONNECT}/connectors`
-const connectors = (...names: string[]) => names.map((name) => `${CONNECTORS}/${name}/`)
-const BUILD = ['scripts/build.ts', 'scripts/entries.ts', 'scripts/packaging/', 'vite.']
-
 export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   windows: {
-    files: wire('windows'),
+    files: e2e('install/windows'),
     guards: [
       ...BUILD,
-      'broker/server/cluster/',
+      'broker/system/files/',
+      'broker/system/threads/',
       'electron/launcher/',
       'electron/platform/',
-      'contract/logic/shell/powershell',
+      'electron/logic/shell/powershell-command.ts',
+      ...server('cluster'),
     ],
   },
   installs: {
     files: ['e2e/install/packaged/release.spec.ts'],
-    fullFiles: wire('install'),
+    fullFiles: e2e('install/install'),
     guards: [
       ...BUILD,
       'package.json',
@@ -65,7 +70,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   kits: {
-    files: wire('commands', 'test-kits', 'long-lived-clients'),
+    files: e2e('command/commands', 'install/test-kits', 'applications/long-lived-clients'),
     guards: [
       'kits/',
       'electron/control/',
@@ -75,27 +80,30 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   electron: {
-    electronFiles: specs(
-      'copy',
-      'manual',
-      'messages',
-      'metrics',
-      'offset-reset',
-      'restored-state',
-      'security',
-      'sql',
-      'streaming-sql',
+    electronFiles: ui(
+      'records/copy',
+      'shell/manual',
+      'records/messages',
+      'administration/metrics',
+      'administration/offset-reset',
+      'shell/restored-state',
+      'administration/security',
+      'records/sql',
+      'pipelines/streaming-sql',
     ),
     guards: ['electron/window/', 'electron/host/', 'electron/platform/electron/', 'renderer/bridge/'],
   },
   themes: {
-    files: specs('dialogs'),
-    fullFiles: specs('screens', 'company', 'record-views'),
+    files: ui('forms/dialogs'),
+    fullFiles: ui('screens/screens', 'screens/company', 'records/record-views'),
     guards: ['renderer/styles/', 'renderer/ui/'],
   },
   java: {
-    files: [...inFolder(`${CONNECT}/java`, 'java-plugins', 'java-worker'), ...wire('run-the-original')],
-    fullFiles: specs('connect'),
+    files: [
+      ...beside(`${CONNECT}/java/java-plugins`, `${CONNECT}/java/java-worker`),
+      ...e2e('pipelines/run-the-original'),
+    ],
+    fullFiles: ui('pipelines/connect'),
     guards: [
       `${CONNECT}/java/`,
       `${CONNECT}/system/java/`,
@@ -105,20 +113,33 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   registries: {
     files: [
-      ...app('apicurio', 'registry-clients', 'whole-schemas'),
-      ...inFolder('broker/ecosystem/registry/formats/json', 'large-json-schemas'),
-      ...wire('format-round-trips', 'edited-exports'),
+      ...e2e(
+        'schemas/apicurio',
+        'schemas/registry-clients',
+        'schemas/whole-schemas',
+        'writes/format-round-trips',
+        'writes/edited-exports',
+      ),
+      ...beside('broker/ecosystem/registry/formats/json/large-json-schemas'),
     ],
-    fullFiles: specs('schema-payloads'),
+    fullFiles: ui('records/schema-payloads'),
     guards: [
       'broker/ecosystem/registry/',
+      'broker/client/registry/registry-types.ts',
+      'broker/client/registry/schema-guid.ts',
       'broker/client/registry/',
-      'broker/data/serde/',
-      ...services('shared/payloads', 'copy/files'),
+      'broker/data/',
+      'broker/protocol/schema-frame.ts',
+      'electron/engines/mask/column-masker.ts',
+      'electron/engines/cluster/view/glue-client.ts',
+      'electron/logic/records/line-bytes.ts',
+      'electron/store/topic-formats.ts',
+      'electron/logic/records/value-lines.ts',
+      ...engines('decode', 'write', 'copy/files'),
     ],
   },
   kubernetes: {
-    files: app('kubernetes'),
+    files: e2e('connections/kubernetes'),
     guards: [
       'broker/system/tunnels/',
       'electron/cli/connection/kubernetes-flags.ts',
@@ -126,70 +147,87 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   'older-kafka': {
-    files: wire('older-kafka'),
-    guards: ['broker/client/', ...services('brokers', 'health', 'shared/cluster', 'shared/offsets')],
+    files: e2e('connections/older-kafka'),
+    guards: [
+      'broker/client/',
+      'electron/logic/audit/',
+      'electron/engines/change/write-offsets.ts',
+      ...services('brokers', 'health'),
+      ...engines('cluster/view', 'cluster/offsets'),
+    ],
   },
   networks: {
-    files: wire('bad-input', 'containers', 'kerberos', 'security'),
-    guards: ['broker/client/connection/', 'broker/system/ports/', 'broker/security/'],
+    files: e2e('protocol/bad-input', 'protocol/containers', 'protocol/kerberos', 'protocol/security'),
+    guards: ['broker/client/connection/', 'broker/system/ports/', 'broker/security/', ...server('net')],
   },
   access: {
-    files: specs('my-access'),
-    fullFiles: [...app('random-rights'), ...specs('connections', 'security')],
+    files: ui('administration/my-access'),
+    fullFiles: [
+      ...e2e('connections/random-rights'),
+      ...ui('administration/connections', 'administration/security'),
+    ],
     guards: [
-      ...services('access', 'connections', 'shared/rights'),
+      ...services('access', 'connections'),
+      ...engines('cluster/rights'),
+      'electron/engines/change/role-topic.ts',
       ...features('access', 'acls', 'connections'),
     ],
   },
   compose: {
-    files: inFolder('electron/engines/project', 'compose-file'),
-    guards: services('shared/compose-files'),
+    files: beside('electron/engines/project/compose-file'),
+    guards: [...engines('project')],
   },
   storage: {
     files: [
-      ...inFolder(CONNECTORS, 'storage-servers', 'web-and-files'),
-      ...app('remote-tier'),
-      ...wire('tiered-storage'),
-      ...specs('tiered-storage'),
+      ...beside(`${CONNECT}/connectors/storage-servers`, `${CONNECT}/connectors/web-and-files`),
+      ...e2e('projects/remote-tier', 'protocol/tiered-storage'),
+      ...ui('local-clusters/tiered-storage'),
     ],
     guards: [
-      'broker/server/log/remote/',
+      ...server('log/remote'),
       'electron/services/local-cluster/remote-tier',
       ...connectors('file', 'http', 'storage'),
     ],
   },
   databases: {
     files: [
-      ...inFolder(CONNECTORS, 'altered-tables', 'changing-copies', 'database-copies', 'database-problems'),
-      ...wire('connect-kills'),
+      ...beside(
+        `${CONNECT}/connectors/altered-tables`,
+        `${CONNECT}/connectors/changing-copies`,
+        `${CONNECT}/connectors/database-copies`,
+        `${CONNECT}/connectors/database-problems`,
+      ),
+      ...e2e('pipelines/connect-kills'),
     ],
-    fullFiles: wire('connect-on-java', 'repaired-pipelines'),
+    fullFiles: e2e('pipelines/connect-on-java', 'writes/repaired-pipelines'),
     guards: [
       'electron/services/recovery/check-letters.ts',
       'electron/engines/write/keys/stored-keys.ts',
-      ...['checks', 'converters', 'transforms'].map((name) => `${CONNECT}/${name}/`),
+      `${CONNECT}/checks/`,
+      `${CONNECT}/converters/`,
+      `${CONNECT}/transforms/`,
       'e2e/interop/connect/pipelines/',
-      ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),
       `${CONNECT}/tasks/`,
+      ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),
     ],
   },
   'sql-pipelines': {
-    files: wire('sql-pipelines/on-java'),
-    fullFiles: wire('sql-pipelines/on-loupe'),
+    files: e2e('pipelines/sql-pipelines/on-java'),
+    fullFiles: e2e('pipelines/sql-pipelines/on-loupe'),
     guards: [
       'broker/ecosystem/ksql/',
       'broker/ecosystem/streams/',
-      ...['checks', 'converters'].map((name) => `${CONNECT}/${name}/`),
-      ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),
+      `${CONNECT}/checks/`,
+      `${CONNECT}/converters/`,
       'e2e/interop/debezium',
+      ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),
     ],
   },
   mirrors: {
     files: [
-      ...inFolder(`${CONNECTORS}/mirror`, 'mirror-copies'),
-      ...app('mirror-service'),
-      ...wire('mirror-command', 'mirror-kills'),
-      ...specs('mirror'),
+      ...beside(`${CONNECT}/connectors/mirror/mirror-copies`),
+      ...e2e('copies/mirror-service', 'copies/mirror-command', 'copies/mirror-kills'),
+      ...ui('pipelines/mirror'),
     ],
     guards: [
       ...connectors('mirror'),
@@ -200,93 +238,123 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   streams: {
     files: [
-      ...inFolder('broker/ecosystem/ksql', 'engine/batch-equality', 'server/notices'),
-      ...inFolder('broker/ecosystem/streams/runner', 'streams-runner'),
-      ...wire('streams-kills'),
-      ...specs('remote-engines', 'stream-debug', 'stream-notices'),
+      ...beside(
+        'broker/ecosystem/ksql/engine/batch-equality',
+        'broker/ecosystem/ksql/server/notices',
+        'broker/ecosystem/streams/runner/streams-runner',
+      ),
+      ...e2e('pipelines/streams-kills'),
+      ...ui('pipelines/remote-engines', 'pipelines/stream-debug', 'pipelines/stream-notices'),
     ],
     guards: [
       'broker/ecosystem/ksql/',
       'broker/ecosystem/streams/',
-      ...services('ksql', 'stream-debug', 'shared/engines'),
+      ...services('ksql', 'stream-debug'),
+      ...engines('cluster/streaming'),
       ...features('sql/debug', 'sql/streaming'),
     ],
   },
   'rest-proxy': {
-    files: wire('rest-proxy-fuzzing'),
+    files: e2e('pipelines/rest-proxy-fuzzing'),
     guards: ['broker/ecosystem/rest-proxy/', 'broker/system/http/'],
   },
   brokers: {
-    files: wire(
-      'cluster-changes',
-      'consumer-groups',
-      'failover',
-      'failover-clients',
-      'features',
-      'share-groups',
-      'sleep',
-      'supervisor',
+    files: e2e(
+      'protocol/cluster-changes',
+      'protocol/consumer-groups',
+      'protocol/failover',
+      'protocol/failover-clients',
+      'protocol/features',
+      'protocol/share-groups',
+      'protocol/sleep',
+      'protocol/supervisor',
     ),
-    guards: ['cluster', 'controller', 'group', 'raft', 'replication', 'share'].map(
-      (name) => `broker/${name}/`,
-    ),
+    guards: [
+      ...server('cluster', 'controller', 'group', 'raft', 'replication', 'share'),
+      'broker/system/files/',
+      'broker/system/threads/',
+    ],
   },
   'local-clusters': {
     files: [
-      ...app('experiments', 'local-clusters'),
-      'e2e/projects/working-days.test.ts',
-      ...inFolder('electron/services/local-cluster', 'cluster-host'),
-      ...specs('bad-input', 'cluster-changes', 'failure-lab', 'faults', 'killed-broker', 'outage'),
+      ...e2e('applications/experiments', 'projects/local-clusters', 'projects/working-days'),
+      ...beside('electron/services/local-cluster/cluster-host'),
+      ...ui(
+        'local-clusters/bad-input',
+        'local-clusters/cluster-changes',
+        'local-clusters/failure-lab',
+        'local-clusters/faults',
+        'local-clusters/killed-broker',
+        'administration/outage',
+      ),
     ],
-    fullFiles: wire('project-weeks'),
+    fullFiles: e2e('projects/project-weeks'),
     guards: [
       'electron/standalone/',
+      'renderer/domain/connection/',
       ...services('experiments', 'local-cluster'),
       ...features('local-cluster'),
-      'renderer/domain/connection/',
     ],
   },
   applications: {
     files: [
-      ...app('client-mistakes'),
-      ...inFolder('electron/services/audit', 'audit', 'audit-sums'),
-      ...wire('survival', 'survival-proof'),
+      ...e2e('applications/client-mistakes', 'applications/survival', 'applications/survival-proof'),
+      ...beside('electron/services/audit/audit', 'electron/services/audit/audit-sums'),
     ],
-    fullFiles: specs('clients'),
+    fullFiles: ui('local-clusters/clients'),
     guards: [
-      'broker/server/applications/',
+      'broker/model/applications/',
       'electron/cli/commands/survive.ts',
+      ...server('applications'),
       ...services('audit', 'clients'),
       ...features('clients'),
     ],
   },
   frameworks: {
-    files: wire('frameworks'),
+    files: e2e('applications/frameworks'),
     guards: [
-      'broker/server/applications/',
+      'broker/model/applications/',
       'e2e/interop/frameworks/',
       'e2e/interop/go/billing/',
       'electron/control/',
+      ...server('applications'),
     ],
   },
   'released-manual': {
-    fullFiles: wire('released-manual/commands', 'released-manual/programs'),
+    fullFiles: e2e('upgrades/released-manual/commands', 'upgrades/released-manual/programs'),
     guards: ['electron/cli/', 'electron/control/', 'electron/flags/', 'electron/standalone/', 'kits/jvm/'],
   },
   'write-judges': {
-    files: wire('write-judges'),
-    guards: ['broker/data/serde/model/', ...services('producing', 'shared/payloads')],
+    files: e2e('writes/write-judges'),
+    guards: [
+      'broker/data/serde/model/',
+      'electron/engines/mask/column-masker.ts',
+      'electron/engines/cluster/view/glue-client.ts',
+      'electron/logic/records/line-bytes.ts',
+      'electron/store/topic-formats.ts',
+      'electron/logic/records/value-lines.ts',
+      ...services('producing'),
+      ...engines('decode', 'write'),
+    ],
   },
   'other-servers': {
-    files: wire('other-servers'),
-    fullFiles: app('managed-services'),
-    guards: ['broker/client/', 'e2e/interop/go/kfake/', ...services('shared/rights')],
+    files: e2e('connections/other-servers'),
+    fullFiles: e2e('connections/managed-services'),
+    guards: [
+      'broker/client/',
+      'e2e/interop/go/kfake/',
+      'electron/engines/change/role-topic.ts',
+      ...engines('cluster/rights'),
+    ],
   },
   health: {
-    files: [...specs('data-flow'), ...wire('verdicts', 'consumer-habits', 'last-night')],
+    files: [
+      ...ui('records/data-flow'),
+      ...e2e('health/verdicts', 'health/consumer-habits', 'health/last-night'),
+    ],
     fullFiles: [
-      ...specs('health'),
-      ...wire('on-call'),
+      ...ui('administration/health'),
+      ...e2e('health/on-call'),
       'electron/services/history/verdict/simulation.test.ts',
     ],
     guards: [
@@ -296,47 +364,68 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   'full-reads': {
-    files: specs('full-read'),
-    fullFiles: app('full-read'),
-    guards: ['contract/figure.ts', 'renderer/ui/csv-export.ts', ...services('messages', 'shared/records')],
+    files: ui('records/full-read'),
+    fullFiles: e2e('reads/full-read'),
+    guards: [
+      'contract/figure.ts',
+      'renderer/ui/csv-export.ts',
+      'electron/engines/read/histogram-samples.ts',
+      'electron/engines/read/histogram.ts',
+      'electron/engines/cluster/offsets/count-records.ts',
+      'electron/engines/decode/sandbox.ts',
+      ...engines('read/rows', 'read/scan', 'read/likely', 'read/prefilter', 'read'),
+      ...services('messages'),
+    ],
   },
   answers: {
-    fullFiles: wire('answers'),
+    fullFiles: e2e('reads/answers'),
     guards: [
       'broker/data/paths/',
+      'broker/data/masking/',
       'electron/logic/filter/',
       'electron/cli/mcp/record-tools.ts',
+      ...engines('sql'),
       ...services('sql'),
     ],
   },
   plans: {
     files: [
-      ...app('configuration'),
-      ...inFolder('electron/cli', 'config-commands'),
-      ...specs('configuration', 'outcomes', 'staged-changes'),
+      ...e2e('changes/configuration'),
+      ...beside('electron/cli/config-commands'),
+      ...ui('administration/configuration', 'administration/outcomes', 'administration/staged-changes'),
     ],
-    fullFiles: app('generated-plans', 'outcomes'),
+    fullFiles: e2e('changes/generated-plans', 'changes/outcomes'),
     guards: [
       'electron/cli/commands/config-files.ts',
-      ...services('changes', 'config-files', 'shared/changes'),
+      'electron/engines/cluster/view/sent-request.ts',
+      ...services('changes', 'config-files'),
+      ...engines('config-files', 'change'),
       ...features('changes', 'configuration'),
     ],
   },
   balancer: {
-    files: [...app('balancer', 'balancer-outcomes'), ...specs('balancer')],
+    files: [...e2e('changes/balancer', 'changes/balancer-outcomes'), ...ui('administration/balancer')],
     guards: ['electron/cli/commands/balancer.ts', ...services('balancer'), ...features('brokers')],
   },
   copies: {
-    files: [...wire('app-round-trips'), ...app('outages', 'unattended-work'), ...specs('reproduce')],
-    fullFiles: [...app('exact-copy'), ...wire('masked-tables')],
-    guards: [...services('copy', 'producing'), 'electron/cli/commands/produce.ts', ...features('copy')],
+    files: [
+      ...e2e('writes/app-round-trips', 'copies/outages', 'copies/unattended-work'),
+      ...ui('records/reproduce'),
+    ],
+    fullFiles: e2e('copies/exact-copy', 'copies/masked-tables'),
+    guards: [
+      ...engines('copy'),
+      ...services('copy', 'producing'),
+      'electron/cli/commands/produce.ts',
+      ...features('copy'),
+    ],
   },
   'long-reads': {
-    fullFiles: app('kept-batches'),
-    guards: [...services('shared/fetching'), 'broker/client/records/'],
+    fullFiles: e2e('reads/kept-batches'),
+    guards: [...engines('cluster/fetching'), 'broker/client/records/'],
   },
   demo: {
-    files: [...app('demo-services'), ...wire('tutorial'), ...specs('welcome')],
+    files: [...e2e('projects/demo-services', 'command/tutorial'), ...ui('shell/welcome')],
     guards: ['resources/demo/', 'docs/tutorial.md', ...features('welcome')],
   },
 }

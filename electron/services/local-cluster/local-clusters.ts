@@ -2,6 +2,8 @@
  * The local clusters of the app: `local`, which always exists, and those that the user adds. The id of a cluster is also
  * the id of its connection. The cluster of a project runs either in the app or in `loupe cluster`. Each of these
  * processes, and each command, has its own instance, and `refresh` reads what the others have changed.
+ *
+ * Read a cluster's addresses from its `facts`, because its `host` stays stopped while a terminal runs it (ADR 45).
  */
 
 import { randomBytes } from 'node:crypto'

@@ -1,6 +1,7 @@
 /**
  * Continues the search of a plan to send dead letters back. Kafka cannot lock a topic, so a record can always arrive between a
  * search and a write. Each call of `readArrivals` reads only what the topics have received since the search before it.
+ * Sending back calls it before and after the write, and states only what it has searched.
  */
 
 import { describeError } from '#broker/base'

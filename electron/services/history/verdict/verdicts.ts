@@ -2,6 +2,10 @@
  * Decides whether a group keeps up, is slow, is stuck, or has stopped. Every page, command and tool shows this
  * one verdict. `progress.ts` remembers the snapshots, `evidence.ts` and `hangs.ts` prove that a consumer is stuck, and
  * `verdict-rules.ts` judges each partition. `simulation.test.ts` compares the result with the truth.
+ *
+ * `../past/` recovers earlier snapshots from `__consumer_offsets`, and the same rules apply to them. A verdict identifies an
+ * offset, but never claims that a record is bad. Change a rule only together with a run of its simulation
+ * (`docs/internals/verdicts.md`).
  */
 import { DAY_MS, partitionKey } from '#broker/base'
 import { numberOf, reaches } from '#contract/figure'

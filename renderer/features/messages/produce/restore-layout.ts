@@ -1,3 +1,4 @@
+/** Indentation in the editor does not change a record, and an unchanged text is sent as its stored bytes. */
 import { type JsonEdit, keepLayout } from '#broker/data'
 import { parseTemplate } from '#logic/producing/template'
 import { canIndentXml, unindentXml } from '#logic/records/xml-text'
