@@ -26,10 +26,10 @@ describe('tidy', () => {
   })
 
   it.each([
-    ['a call of Date.now', { 'broker/log/a.ts': 'const now = Date.now()' }, 'accept a Clock'],
-    ['a call of setTimeout', { 'broker/log/a.ts': 'setTimeout(f, 1)' }, 'accept a Clock'],
+    ['a call of Date.now', { 'broker/server/log/a.ts': 'const now = Date.now()' }, 'accept a Clock'],
+    ['a call of setTimeout', { 'broker/server/log/a.ts': 'setTimeout(f, 1)' }, 'accept a Clock'],
     ['random numbers without a seed', { 'electron/a.ts': 'Math.random()' }, 'accept a Random'],
-    ['a thread that is started directly', { 'broker/node/a.ts': 'new Worker(url)' }, 'startWorker()'],
+    ['a thread that is started directly', { 'broker/server/node/a.ts': 'new Worker(url)' }, 'startWorker()'],
     ['direct use of Electron IPC', { 'electron/services/a.ts': 'ipcMain.handle("x", f)' }, 'MessagePort'],
     ['a form without a name', { 'renderer/a.ts': '<form onSubmit={f} />' }, 'form-names.ts'],
     ['a dialog without a name', { 'renderer/a.ts': '<Modal opened />' }, 'form-names.ts'],
@@ -46,13 +46,13 @@ describe('tidy', () => {
         'console window',
       ],
     ),
-    ['an Error without a code', { 'broker/log/a.ts': `throw new Error('x')` }, 'KafkaError'],
-    ['a way around the types', { 'broker/log/a.ts': 'Object(value).name' }, 'fieldsOf()'],
-    ['a call of console.log', { 'broker/log/a.ts': `console.log('x')` }, 'Logger'],
-    ['a conversion to BigInt', { 'broker/wire/a.ts': 'buffer.readBigInt64BE(0)' }, 'int64.ts'],
+    ['an Error without a code', { 'broker/server/log/a.ts': `throw new Error('x')` }, 'KafkaError'],
+    ['a way around the types', { 'broker/server/log/a.ts': 'Object(value).name' }, 'fieldsOf()'],
+    ['a call of console.log', { 'broker/server/log/a.ts': `console.log('x')` }, 'Logger'],
+    ['a conversion to BigInt', { 'broker/protocol/a.ts': 'buffer.readBigInt64BE(0)' }, 'int64.ts'],
     [
       'a comment about unfinished work',
-      { 'broker/log/a.ts': `// ${unfinishedWorkMarker} later` },
+      { 'broker/server/log/a.ts': `// ${unfinishedWorkMarker} later` },
       'finish the work',
     ],
     [
@@ -86,19 +86,28 @@ describe('tidy', () => {
       },
       'looks for "no function"',
     ],
-    ['a focused test', { 'broker/log/a.test.ts': `it.only('x', f)` }, 'focused'],
-    ['skipIf', { 'broker/log/a.test.ts': `it.skipIf(a)('x', f)` }, 'use skipUnless'],
-    ['a skip inside a test', { 'broker/log/a.test.ts': `it('x', ({ skip }) => skip())` }, 'use skipUnless'],
+    ['a focused test', { 'broker/server/log/a.test.ts': `it.only('x', f)` }, 'focused'],
+    ['skipIf', { 'broker/server/log/a.test.ts': `it.skipIf(a)('x', f)` }, 'use skipUnless'],
+    [
+      'a skip inside a test',
+      { 'broker/server/log/a.test.ts': `it('x', ({ skip }) => skip())` },
+      'use skipUnless',
+    ],
     [
       'an export without a doc comment',
-      { 'broker/log/a.ts': '/** A. */\nexport const a = 1\nexport const b = 2' },
+      { 'broker/server/log/a.ts': '/** A. */\nexport const a = 1\nexport const b = 2' },
       'doc comment to b',
     ],
-    ['a long file', { 'broker/log/a.ts': 'x\n'.repeat(601) }, 'split it'],
-    ['a handler without a schema', { 'broker/handlers/99-nothing.ts': '' }, 'no schema'],
+    ['a long file', { 'broker/server/log/a.ts': 'x\n'.repeat(601) }, 'split it'],
+    [
+      'a crowded folder',
+      Object.fromEntries(Array.from({ length: 41 }, (_, index) => [`renderer/a/f${index}.ts`, ''])),
+      'add subfolders',
+    ],
+    ['a handler without a schema', { 'broker/server/handlers/99-nothing.ts': '' }, 'no schema'],
     [
       'a contract module without a service',
-      { 'contract/index.ts': `import { acls } from './acls.ts'\n` },
+      { 'contract/index.ts': `import { acls } from './kafka/acls.ts'\n` },
       'electron/services/acls',
     ],
     [
@@ -116,7 +125,7 @@ describe('tidy', () => {
   it('ignores code in comments', () => {
     expect(
       findStyleViolations(
-        createFakeTree({ 'broker/log/a.ts': '// Date.now() would be wrong\n/* Math.random() */' }),
+        createFakeTree({ 'broker/server/log/a.ts': '// Date.now() would be wrong\n/* Math.random() */' }),
       ),
     ).toEqual([])
   })

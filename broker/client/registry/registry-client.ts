@@ -57,6 +57,7 @@ export interface IdLookup {
   readonly signal?: AbortSignal | undefined
 }
 
+/** A schema without the texts of its references. */
 export interface Definition extends Omit<SchemaText, 'references'> {
   /** The names by which this schema refers to others. */
   readonly imports: string[]

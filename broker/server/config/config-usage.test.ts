@@ -16,16 +16,16 @@ const ROOT = path.resolve(import.meta.dirname, '../..')
  * the client have the same name as a broker config.
  */
 const IGNORED_FILES =
-  /\.test\.ts$|^testing\/|^wire\/|^client\/|-client-properties\.ts$|^config\/(.*-configs|alter|broker-rules|without-effect)\.ts$|\/(mirror-file|oauth-settings)\.ts$|^(start-options|timer-profiles)\.ts$/
+  /\.test\.ts$|^testing\/|^protocol\/|^client\/(?!connection\/)|-client-properties\.ts$|^server\/config\/(.*-configs|alter|broker-rules|without-effect)\.ts$|\/(mirror-file|oauth-settings)\.ts$|^(start-options|timer-profiles)\.ts$/
 
 /**
  * These files copy configs into typed settings. A config in these files has an effect only if another file reads the
  * matching settings field.
  */
 const SETTINGS_FILES = new Set([
-  'config/broker-settings.ts',
-  'config/topic-settings.ts',
-  'config/group-settings.ts',
+  'server/config/broker-settings.ts',
+  'server/config/topic-settings.ts',
+  'server/config/group-settings.ts',
 ])
 
 const sourceTextByFile = new Map(
@@ -36,10 +36,10 @@ const sourceTextByFile = new Map(
     .map((file) => [file, fs.readFileSync(path.join(ROOT, file), 'utf8')] as const),
 )
 
-/** All identifiers that are read outside `config/`. Declarations and assignments do not count, but destructuring does. */
+/** All identifiers that are read outside the definitions in `config/`. Declarations and assignments do not count, but destructuring does. */
 const usedIdentifiers = new Set(
   [...sourceTextByFile].flatMap(([file, text]) =>
-    file.startsWith('config/')
+    /^server\/config\/(?!log-config)/.test(file)
       ? []
       : Array.from(text.matchAll(/\b(\w+)\b(?!\??:(?!.*\} = ))/g), ([, word]) => word ?? ''),
   ),
@@ -51,7 +51,7 @@ function findFilesReadingConfig(name: string): string[] {
   return [...sourceTextByFile].flatMap(([file, text]) => {
     if (!text.includes(literal)) return []
     // A limit has an effect, but a config does not have one just because it is checked against its limit.
-    if (file === 'config/group-rules.ts') return /\.(min|max)\.|assignor/.test(name) ? [file] : []
+    if (file === 'server/config/group-rules.ts') return /\.(min|max)\.|assignor/.test(name) ? [file] : []
     if (!SETTINGS_FILES.has(file)) return [file]
     const escapedLiteral = literal.replaceAll('.', '\\.')
     const [, field] = new RegExp(`(\\w+):\\s[^,{}']*${escapedLiteral}`).exec(text) ?? []

@@ -9,7 +9,7 @@
 
 import { ANY_CHILD } from '#broker/data'
 import { type Comparison, type Condition, MAX_VALUE_LENGTH } from '#contract/types/condition'
-import { createSearchFilter, FilterTarget, type RecordFilter } from '#contract/types/record-filter'
+import { createSearchFilter, type FilterTarget, type RecordFilter } from '#contract/types/record-filter'
 import { JSON_NUMBER_PATTERN, listNumbers } from './compare-values.ts'
 import { type ComparedTimeContext, findStartText, isWholeDay, parseComparedTime } from './compared-time.ts'
 import { ORDERING_OPERATORS } from './field-path.ts'

@@ -104,13 +104,17 @@ function readDeclaration(
     const isConstant = node.kind === 'const' && declarator.id.type === 'Identifier'
     return isConstant && declarator.init !== null ? { node: declarator.init, scope } : null
   }
-  if (node.type !== 'ImportDeclaration') return undefined
-  const specifier = node.specifiers.find(({ local }) => local.name === name)
+  if ((node.type !== 'ImportDeclaration' && node.type !== 'ExportNamedDeclaration') || node.source === null)
+    return undefined
+  const specifier = node.specifiers.find((each) =>
+    isBinding('exported' in each ? each.exported : each.local, name),
+  )
   if (specifier === undefined) return undefined
   const module = load(resolveSpecifier(scope.module.name, node.source.value))
-  if (module === null || specifier.type !== 'ImportSpecifier' || specifier.imported.type !== 'Identifier')
-    return null
-  return findDeclaration(specifier.imported.name, { module, ancestors: [module.program] }, load)
+  const original =
+    'imported' in specifier ? specifier.imported : 'exported' in specifier ? specifier.local : null
+  if (module === null || original?.type !== 'Identifier') return null
+  return findDeclaration(original.name, { module, ancestors: [module.program] }, load)
 }
 
 function isBinding(node: Node, name: string): boolean {
