@@ -2,6 +2,7 @@ import path from 'node:path'
 import { FuseV1Options, FuseVersion } from '@electron/fuses'
 import { FusesPlugin } from '@electron-forge/plugin-fuses'
 import type { ForgeConfig } from '@electron-forge/shared-types'
+import { adaptBuild, hasOldElectron } from './e2e/old-runtimes/adapt-build.ts'
 import { APP_ID } from './electron/platform/app-id.ts'
 import { ICON_FOLDER, LINUX_NAME } from './scripts/packaging/app-layout.ts'
 import { LINK_PROTOCOL, MAC_FILE_TYPE } from './scripts/packaging/associations.ts'
@@ -46,7 +47,10 @@ const config: ForgeConfig = {
   },
   rebuildConfig: { onlyModules: [] },
   hooks: {
-    packageAfterCopy: async (_config, appFolder) => writeUpdateFeed(path.dirname(appFolder), process.env),
+    packageAfterCopy: async (_config, appFolder) => {
+      writeUpdateFeed(path.dirname(appFolder), process.env)
+      if (hasOldElectron()) await adaptBuild(appFolder)
+    },
   },
   plugins: [
     // The app can read secrets from the keychain, so other programs must not run their code in it.

@@ -112,8 +112,7 @@ export default defineConfig({
     outDir: 'dist/main',
     emptyOutDir: true,
     license: { fileName: 'THIRD-PARTY-LICENSES.md' },
-    // Electron 33, which the tests use, has an older V8 than Node 26.
-    target: 'chrome130',
+    target: 'node26',
     minify: false,
     sourcemap: true,
     rolldownOptions: {

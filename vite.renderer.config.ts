@@ -50,8 +50,8 @@ export default defineConfig({
     outDir: '../dist/renderer',
     emptyOutDir: true,
     license: { fileName: 'THIRD-PARTY-LICENSES.md' },
-    target: 'chrome130',
-    cssTarget: 'chrome130',
+    // Electron 46 has a newer Chromium than this, and `loupe app --headless` runs in any current browser.
+    target: ['chrome146', 'firefox147', 'safari27.3'],
     rolldownOptions: { treeshake },
     chunkSizeWarningLimit: 4_500,
   },

@@ -8,6 +8,7 @@ import path from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright'
 import { KafkaClient } from '#broker/client'
 import { systemRuntime } from '#broker/system'
+import { prepareElectronApp } from '../../e2e/old-runtimes/adapt-build.ts'
 import { readBrokerAddress } from '../../e2e/ui/screens/local-cluster.ts'
 import { waitForLocalCluster } from '../../e2e/ui/screens/shell.ts'
 import { findElectron } from '../../electron/launcher/electron-runtime.ts'
@@ -91,7 +92,12 @@ export async function run(): Promise<readonly Metric[] | null> {
       await browser.close()
     }
     const [own, peer] = toBuilds('launch')
-    const toSide = (build: Build) => ({ ...build, program, appArguments: [build.checkout, '--'] })
+    const ownApp = await prepareElectronApp()
+    const toSide = (build: Build) => ({
+      ...build,
+      program,
+      appArguments: [build === own ? ownApp : build.checkout, '--'],
+    })
     return [...metrics, ...(await compareLaunches([toSide(own), toSide(peer)], ROUND_COUNT))].map(asBaseline)
   })
 }

@@ -12,7 +12,6 @@ export { ChangeNotifier } from './change-notifier.ts'
 export { type CancelTimer, type Clock, delay } from './clock.ts'
 export { comparePrimitives, isSameList, isSameSet } from './compare.ts'
 export { countOf } from './count-of.ts'
-export { DisposableStack } from './disposable.ts'
 export { findDuplicates } from './duplicates.ts'
 export { groupBy } from './group-by.ts'
 export {

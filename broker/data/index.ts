@@ -102,4 +102,4 @@ export {
   parseRecordTime,
 } from './time/record-time.ts'
 export { findDayOrder, isTimeArray, toIsoForm } from './time/time-forms.ts'
-export { type DisplayZone, openDisplayZone, toInstantMs } from './time/zone-offset.ts'
+export { type DisplayZone, openDisplayZone, resolveZoneId, toInstantMs } from './time/zone-offset.ts'

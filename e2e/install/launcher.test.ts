@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { REQUIRES_LINUX, skipUnless } from '#broker/testing/requirements'
 import packageJson from '../../package.json' with { type: 'json' }
 import { findElectronRuntime } from '../../scripts/test-runner/test-tools.ts'
+import { adaptBuild, hasOldElectron } from '../old-runtimes/adapt-build.ts'
 import { openDisplay } from '../ui/display.ts'
 import { UserProject } from './user-project.ts'
 
@@ -94,6 +95,10 @@ describe('loupe app', REQUIRES_LINUX, () => {
   })
 
   describe('with a real Electron', REQUIRES_ELECTRON, () => {
+    beforeAll(async () => {
+      if (hasOldElectron()) await adaptBuild(path.join(project.folder, 'node_modules/loupe'))
+    })
+
     /** The flag denies user namespaces to the sandbox, as Ubuntu 24.04 does. */
     async function startWithoutNamespaces(name: string, helperMode: number) {
       const display = await openDisplay('xvfbPath' in electron ? electron.xvfbPath : '')

@@ -10,7 +10,6 @@ import { LOCAL_CONNECTION_ID as connectionId } from '#contract/values'
 import { toPowerShell } from '#logic/shell/powershell-command'
 import { formatShellCommand } from '#logic/shell/shell-command'
 import { finishJob, type Installation, runJourneyStep, WORKER_STEPS } from './installed-journey.ts'
-import { repositoryRoot } from './user-project.ts'
 import { toWindowsPath, WINE, WineMachine } from './wine-machine.ts'
 
 /** The code that touches real files, processes and ports. */
@@ -130,6 +129,8 @@ describe(
       'passes the unit tests of files, processes and ports',
       async () => {
         await machine.kill()
+        const { folder, flag } = await machine.copySources()
+        Object.assign(machine.project.env, { NODE_OPTIONS: flag, LOUPE_BUNDLED_WORKERS: '1' })
         const args = [
           'node_modules/vitest/vitest.mjs',
           'run',
@@ -138,7 +139,7 @@ describe(
           '--no-color',
           ...UNIT_TESTS,
         ]
-        expect(await machine.run([machine.node, ...args], repositoryRoot)).toMatch(/Tests +\d{3} passed/)
+        expect(await machine.run([machine.node, ...args], folder)).toMatch(/Tests +\d{3} passed/)
       },
       scaleTimeout(600_000),
     )

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
+import { adaptBuild, lowerSyntax, POLYFILL_FILE } from '../old-runtimes/adapt-build.ts'
 import { repositoryRoot, UserProject } from './user-project.ts'
 
 /** Debian's `wine64` puts it here. */
@@ -50,6 +51,7 @@ export class WineMachine {
       '--no-audit',
       ...packages,
     ])
+    await adaptBuild(path.join(this.#modules, 'loupe'))
     await this.run(['winecfg', '-v', 'win10'])
     // Addons in Rust take their random numbers from a library that Wine 8 lacks. This one forwards to an older function.
     project.write(
@@ -60,6 +62,19 @@ export class WineMachine {
     await project.run(['objcopy', '-O', 'pe-x86-64', 'empty.o'])
     const library = path.join(this.#prefix, 'drive_c/windows/system32/bcryptprimitives.dll')
     await project.run(['ld', '-m', 'i386pep', '--shared', '-e', '0', '-o', library, 'random.def', 'empty.o'])
+  }
+
+  /** Copies the sources of the back end for this Node. Returns their folder, and the flag that loads the polyfills. */
+  async copySources(): Promise<{ readonly folder: string; readonly flag: string }> {
+    const folder = path.join(this.project.parentFolder, 'sources')
+    for (const name of fs.globSync(['{broker,contract,electron,resources,scripts}', '*.{json,ts}'], {
+      cwd: repositoryRoot,
+    }))
+      fs.cpSync(path.join(repositoryRoot, name), path.join(folder, name), { recursive: true })
+    fs.cpSync(path.join(this.#modules, 'loupe/dist'), path.join(folder, 'dist'), { recursive: true })
+    fs.symlinkSync(path.join(repositoryRoot, 'node_modules'), path.join(folder, 'node_modules'))
+    await lowerSyntax(fs.globSync(`${folder}/{broker,electron,resources}/**/*.ts`))
+    return { folder, flag: `--import=${encodeURI(`file:///Z:${folder}/dist/main/${POLYFILL_FILE}`)}` }
   }
 
   /** The output goes to files, because Windows' Node cannot write to a Unix pipe. */

@@ -7,6 +7,7 @@ import { _electron, type Browser, chromium, type Page } from 'playwright'
 import { assert } from '#broker/base/assert'
 import { APP_FOLDER, LINUX_NAME } from '../../scripts/packaging/app-layout.ts'
 import { CHROMIUM_FLAGS } from '../../scripts/test-runner/test-tools.ts'
+import { prepareElectronApp } from '../old-runtimes/adapt-build.ts'
 import { openDisplay } from './display.ts'
 import { type MainProcess, openMainProcess } from './main-process.ts'
 
@@ -105,16 +106,16 @@ function waitForUrl(appProcess: ChildProcess, pattern: RegExp): Promise<string> 
 }
 
 async function openElectronLauncher(executablePath: string): Promise<AppLauncher> {
-  const display = await openDisplay()
+  const [display, appFolder] = await Promise.all([openDisplay(), prepareElectronApp()])
   return {
     launch: async ({ flags, onPageError }) => {
       // A virtual display has no GPU, and imitating one costs CPU time.
-      const args = [...SANDBOX_FLAGS, '--disable-gpu', root, '--', ...flags]
+      const args = [...SANDBOX_FLAGS, '--disable-gpu', appFolder, '--', ...flags]
       const env = { ...process.env, ...display.env } as Record<string, string> // the values of process.env are strings
       const app = await _electron.launch({ executablePath, args, env })
       const startAgain = async (target: string, cwd = root) => {
         const dataFlags = flags.slice(flags.indexOf('--data-dir')).slice(0, 2)
-        await promisify(execFile)(executablePath, [...SANDBOX_FLAGS, root, '--', ...dataFlags, target], {
+        await promisify(execFile)(executablePath, [...SANDBOX_FLAGS, appFolder, '--', ...dataFlags, target], {
           env,
           cwd,
         })

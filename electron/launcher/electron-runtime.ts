@@ -5,8 +5,8 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { APP_ROOT } from '../platform/app-root.ts'
 
-/** The oldest version that Loupe is tested with. A project that installs Loupe can contain an older one. */
-const MIN_ELECTRON_MAJOR = 33
+/** The version that Loupe is built for. A project that installs Loupe can contain an older one. */
+export const MIN_ELECTRON_MAJOR = 46
 
 const DOWNLOAD_TIMEOUT_MS = 15 * 60_000
 

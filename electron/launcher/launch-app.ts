@@ -34,7 +34,7 @@ const PACKAGED_PROGRAMS: Partial<Record<NodeJS.Platform, string>> = {
 }
 
 /** Starts the app with the flags in `args`. This process exits when the app does, with the same exit code. */
-export function launchApp(args: readonly string[]): void {
+export function launchApp(args: readonly string[], appFolder = APP_ROOT): void {
   if (args.some((arg) => FLAGS_WITHOUT_WINDOW.includes(arg))) return runHeadless(args)
   const hasDisplay = process.platform !== 'linux' || process.env['DISPLAY'] || process.env['WAYLAND_DISPLAY']
   if (!hasDisplay) return runInBrowser(args, 'There is no display for a window.')
@@ -46,7 +46,7 @@ export function launchApp(args: readonly string[]): void {
     )
   const electron = findElectron()
   if (electron.executable === null) runInBrowser(args, electron.problem)
-  else runElectron(electron.executable, args, [APP_ROOT, '--'])
+  else runElectron(electron.executable, args, [appFolder, '--'])
 }
 
 function runElectron(executable: string, args: readonly string[], appArgs: readonly string[]): void {

@@ -5,7 +5,7 @@
 import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
-import { DisposableStack, describeError, silentLogger } from '#broker/base'
+import { describeError, silentLogger } from '#broker/base'
 import { DataDirectoryError, lockDirectory, systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#logic/shell/shell-command'
@@ -30,7 +30,7 @@ import { createTerminalServices, LazyDemo } from './terminal-services.ts'
 
 /** Ends the process. */
 export async function runProject(settings: ClusterSettings, target: ProjectTarget): Promise<never> {
-  const resources = new DisposableStack()
+  const resources = new AsyncDisposableStack()
   const stopRequest = new AbortController()
   onStopRequest(() => stopRequest.abort())
   let exitCode = 0
@@ -43,14 +43,14 @@ export async function runProject(settings: ClusterSettings, target: ProjectTarge
       exitCode = 1
     }
   } finally {
-    await resources.dispose()
+    await resources.disposeAsync()
   }
   return process.exit(exitCode)
 }
 
 interface Session {
   readonly target: ProjectTarget
-  readonly resources: DisposableStack
+  readonly resources: AsyncDisposableStack
   readonly stopRequest: AbortController
 }
 
@@ -59,8 +59,7 @@ async function serveProject(settings: ClusterSettings, { target, resources, stop
   const dataDirectory = defaultDataDirectory()
   const platform = createHeadlessPlatform({ dataDirectory, notice: null })
   // These are released after the cluster has stopped, so that whoever waits for them finds its data unlocked.
-  const claims = new DisposableStack()
-  resources.defer(() => claims.dispose())
+  const claims = resources.use(new AsyncDisposableStack())
   const demo = new LazyDemo()
   const run = new ProjectRun(settings, async () => {
     core.clusters.refresh()

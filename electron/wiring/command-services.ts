@@ -1,6 +1,6 @@
 /** The composition root of a command. Loading all services would take longer than most commands run. */
 
-import { assert, DisposableStack } from '#broker/base'
+import { assert } from '#broker/base'
 import { systemRuntime } from '#broker/system'
 import type { AppServices } from '#contract'
 import { guardServices } from './guard-services.ts'
@@ -18,7 +18,7 @@ export interface CommandServices {
 }
 
 export async function createCommandServices(options: AppOptions): Promise<CommandServices> {
-  const resources = new DisposableStack()
+  const resources = new AsyncDisposableStack()
   const context = { ...options, isCommand: true, clock: systemRuntime.clock, resources }
   let demo: ReturnType<DemoCode> | undefined
   const core = await openCore(context, () => {
@@ -59,7 +59,7 @@ export async function createCommandServices(options: AppOptions): Promise<Comman
     flushActivity: () => core.activity.close(),
     dispose: async () => {
       await Promise.allSettled([writing, further]) // a service that is still loading adds resources
-      await resources.dispose()
+      await resources.disposeAsync()
     },
   }
 }

@@ -1,6 +1,6 @@
 /** The composition root of the app: creates all services and passes each service its dependencies. */
 
-import { DisposableStack, describeError } from '#broker/base'
+import { describeError } from '#broker/base'
 import { systemRuntime, trimHeapWhenCalm } from '#broker/system'
 import type { AppServices } from '#contract'
 import type { Settings } from '#contract/app/settings'
@@ -34,7 +34,7 @@ export interface App {
 }
 
 export async function createApp(options: AppOptions): Promise<App> {
-  const resources = new DisposableStack()
+  const resources = new AsyncDisposableStack()
   const context = { ...options, clock: systemRuntime.clock, resources }
   resources.defer(trimHeapWhenCalm())
   const core = await openCore(context, () => further.demo)
@@ -74,7 +74,7 @@ export async function createApp(options: AppOptions): Promise<App> {
       listener(settings.value.theme)
       resources.defer(settings.onChange(() => listener(settings.value.theme)))
     },
-    dispose: () => resources.dispose(),
+    dispose: () => resources.disposeAsync(),
   }
 }
 

@@ -1,5 +1,5 @@
 /** Creates the service of exact copies, which joins a source, a worker thread and the local clusters. */
-import type { DisposableStack, Logger } from '#broker/base'
+import type { Logger } from '#broker/base'
 import type { AppServices } from '#contract'
 import { exactContract } from '../engines/copy/index.ts'
 import { APP_WORKERS } from '../runtime/app-workers.ts'
@@ -22,7 +22,7 @@ interface Parts {
 }
 
 export function createExactCopies(
-  { logger, resources }: { readonly logger: Logger; readonly resources: DisposableStack },
+  { logger, resources }: { readonly logger: Logger; readonly resources: AsyncDisposableStack },
   { clusters, connections, jobs, settings, workspace }: Parts,
 ): AppServices['exactCopy'] {
   const thread = new ServiceThread({

@@ -1,6 +1,6 @@
 /** The part of the composition root that watches clusters: samples, health and the map. */
 
-import type { Clock, DisposableStack, Logger } from '#broker/base'
+import type { Clock, Logger } from '#broker/base'
 import type { AppServices } from '#contract'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { Demand } from '../engines/cluster/index.ts'
@@ -30,7 +30,7 @@ interface MonitorContext {
   readonly platform: Platform
   readonly logger: Logger
   readonly clock: Clock
-  readonly resources: DisposableStack
+  readonly resources: AsyncDisposableStack
   readonly sampleIntervalMs?: number | undefined
   readonly isCommand?: boolean
 }

@@ -1,7 +1,7 @@
 /** The first step of the composition root: the stores, the local clusters and the connections. */
 
 import path from 'node:path'
-import { type Clock, type DisposableStack, describeError, type Logger, MIB } from '#broker/base'
+import { type Clock, describeError, type Logger, MIB } from '#broker/base'
 import { createClientRuntime } from '#broker/client'
 import type { internalAccessOf } from '#broker/launch'
 import type { LocalCluster, PortChange } from '#broker/server'
@@ -71,7 +71,7 @@ export interface AppOptions {
 export interface AppContext extends AppOptions {
   readonly clock: Clock
   /** Each setup step adds the resources that it opens. The resources are closed in reverse order when the app stops. */
-  readonly resources: DisposableStack
+  readonly resources: AsyncDisposableStack
 }
 
 type Stores = Awaited<ReturnType<typeof openStores>>

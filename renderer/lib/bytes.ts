@@ -1,4 +1,4 @@
-/** Converts bytes to text, hex digits and base64, and back. */
+/** Converts bytes to text and hex digits, and back. */
 
 const encoder = new TextEncoder()
 
@@ -7,20 +7,9 @@ export function utf8Size(text: string): number {
   return encoder.encode(text).length
 }
 
-/** Maximum number of bytes per `String.fromCharCode` call. The JavaScript engine limits the number of arguments. */
-const CHUNK_BYTES = 32_768
-
-export function bytesToBase64(bytes: Uint8Array): string {
-  const chunks: string[] = []
-  for (let offset = 0; offset < bytes.length; offset += CHUNK_BYTES) {
-    chunks.push(String.fromCharCode(...bytes.subarray(offset, offset + CHUNK_BYTES)))
-  }
-  return btoa(chunks.join(''))
-}
-
 /** Returns hex pairs such as `6f 6b`. */
 export function bytesToHex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ')
+  return bytes.toHex().replaceAll(/..(?!$)/g, '$& ')
 }
 
 /** Parses hex digits with or without spaces. Returns a description of the problem if the text is not valid. */
@@ -29,9 +18,7 @@ export function parseHex(text: string): Uint8Array | string {
   if (invalidCharacter !== null) return `"${invalidCharacter[0]}" is not a hex digit. Use 0 to 9 and a to f.`
   const digits = text.replace(/\s+/g, '')
   if (digits.length % 2 !== 0) return 'Hex needs two digits for each byte. One digit is missing.'
-  return Uint8Array.from({ length: digits.length / 2 }, (_, index) =>
-    Number.parseInt(digits.slice(index * 2, index * 2 + 2), 16),
-  )
+  return Uint8Array.fromHex(digits)
 }
 
 /** Decodes UTF-8. Returns null if the bytes are not valid UTF-8. */

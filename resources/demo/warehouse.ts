@@ -13,27 +13,23 @@ const BUSY_TIMEOUT_MS = 200
 
 /** Adds one delivery for each warehouse, and deletes the old ones. Returns false on a Node without SQLite. */
 export function addDeliveries(folder: string, random: Random): boolean {
-  const sqlite = process.getBuiltinModule?.('node:sqlite')
+  const sqlite = process.getBuiltinModule('node:sqlite')
   if (sqlite === undefined) return false
   fs.mkdirSync(folder, { recursive: true })
-  const database = new sqlite.DatabaseSync(path.join(folder, DATABASE_FILE))
-  try {
-    // With a write-ahead log, the source can read while the demo writes.
-    database.exec(`PRAGMA busy_timeout = ${BUSY_TIMEOUT_MS}; PRAGMA journal_mode = WAL;
+  using database = new sqlite.DatabaseSync(path.join(folder, DATABASE_FILE))
+  // With a write-ahead log, the source can read while the demo writes.
+  database.exec(`PRAGMA busy_timeout = ${BUSY_TIMEOUT_MS}; PRAGMA journal_mode = WAL;
       PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 64;
       BEGIN IMMEDIATE; CREATE TABLE IF NOT EXISTS deliveries (
         id INTEGER PRIMARY KEY, warehouse TEXT NOT NULL, sku TEXT NOT NULL, quantity INTEGER NOT NULL,
         received_at TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP)`)
-    const insert = database.prepare('INSERT INTO deliveries (warehouse, sku, quantity) VALUES (?, ?, ?)')
-    for (const warehouse of WAREHOUSES)
-      insert.run(warehouse, PRODUCTS[random.below(PRODUCTS.length)]?.[0] ?? '', 1 + random.below(200))
-    // After the inserts, because an empty table would use its ids again, and the source would skip them.
-    database.exec(
-      `DELETE FROM deliveries WHERE received_at < datetime('now', '-${DEMO_RETENTION_MINUTES} minutes'); COMMIT`,
-    )
-  } finally {
-    database.close()
-  }
+  const insert = database.prepare('INSERT INTO deliveries (warehouse, sku, quantity) VALUES (?, ?, ?)')
+  for (const warehouse of WAREHOUSES)
+    insert.run(warehouse, PRODUCTS[random.below(PRODUCTS.length)]?.[0] ?? '', 1 + random.below(200))
+  // After the inserts, because an empty table would use its ids again, and the source would skip them.
+  database.exec(
+    `DELETE FROM deliveries WHERE received_at < datetime('now', '-${DEMO_RETENTION_MINUTES} minutes'); COMMIT`,
+  )
   return true
 }
 

@@ -52,6 +52,11 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
     suggestion: 'accept a Clock as a parameter and use nowMs() or monotonicMs()',
   },
   {
+    pattern: /\b(Math\.sumPrecise|Error\.isError)\(/,
+    allowedPaths: /^scripts\/checks\/tidy/,
+    suggestion: 'use reduce() or instanceof, because Node 26 lacks the first function, and Safari the second',
+  },
+  {
     pattern: /\bMath\.random\(/,
     allowedPaths: /^scripts\/checks\/tidy/,
     suggestion: 'accept a Random as a parameter, so that tests can seed it',

@@ -6,7 +6,7 @@
 import { CelScalar, celFunc, celMethod, celUint, objectType } from '@bufbuild/cel'
 import { create, fromJson } from '@bufbuild/protobuf'
 import { type Timestamp, TimestampSchema } from '@bufbuild/protobuf/wkt'
-import { DAY_MS } from '../../base/index.ts'
+import { resolveZoneId } from '../../data/index.ts'
 import { shiftDecimal } from '../../data/serde/index.ts'
 
 const { DOUBLE, INT, STRING, UINT } = CelScalar
@@ -16,17 +16,17 @@ const TIMESTAMP = objectType(TimestampSchema)
 const MIN_SECONDS = -62_135_596_800n
 const MAX_SECONDS = 253_402_300_799n
 
-const TIME_PARTS: Record<string, (date: Date) => number> = {
-  getFullYear: (date) => date.getUTCFullYear(),
-  getMonth: (date) => date.getUTCMonth(),
-  getDate: (date) => date.getUTCDate(),
-  getDayOfMonth: (date) => date.getUTCDate() - 1,
-  getDayOfWeek: (date) => date.getUTCDay(),
-  getDayOfYear: (date) => (date.getTime() - new Date(date).setUTCMonth(0, 1)) / DAY_MS,
-  getHours: (date) => date.getUTCHours(),
-  getMinutes: (date) => date.getUTCMinutes(),
-  getSeconds: (date) => date.getUTCSeconds(),
-  getMilliseconds: (date) => date.getUTCMilliseconds(),
+const TIME_PARTS: Record<string, (time: Temporal.ZonedDateTime) => number> = {
+  getFullYear: (time) => time.year,
+  getMonth: (time) => time.month - 1,
+  getDate: (time) => time.day,
+  getDayOfMonth: (time) => time.day - 1,
+  getDayOfWeek: (time) => time.dayOfWeek % 7,
+  getDayOfYear: (time) => time.dayOfYear - 1,
+  getHours: (time) => time.hour,
+  getMinutes: (time) => time.minute,
+  getSeconds: (time) => time.second,
+  getMilliseconds: (time) => time.millisecond,
 }
 
 /** Each replaces the function with the same signature. */
@@ -47,10 +47,10 @@ export const CEL_CORRECTIONS = [
   celFunc('timestamp', [INT, INT], TIMESTAMP, toTimestamp),
   ...Object.entries(TIME_PARTS).flatMap(([name, read]) => [
     celMethod(name, TIMESTAMP, [], INT, function () {
-      return BigInt(read(toWallClock(this.message, '00:00')))
+      return BigInt(read(toZonedTime(this.message, '00:00')))
     }),
     celMethod(name, TIMESTAMP, [STRING], INT, function (zone) {
-      return BigInt(read(toWallClock(this.message, zone)))
+      return BigInt(read(toZonedTime(this.message, zone)))
     }),
   ]),
 ]
@@ -71,14 +71,8 @@ function parseInteger(text: string, wrap: 'asIntN' | 'asUintN'): bigint {
   return value
 }
 
-/** Returns a date whose UTC fields show the time in the zone, which is a name or an offset. */
-function toWallClock({ seconds, nanos }: Timestamp, timeZone: string): Date {
-  const timeMs = Number(seconds) * 1000 + Math.floor(nanos / 1e6)
-  const offset = /^[+-]?\d\d:\d\d$/.test(timeZone)
-    ? timeZone
-    : new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' }).format(timeMs)
-  const [, minus, hours = 0, minutes = 0, rest = 0] = /(-?)(\d\d):(\d\d)(?::(\d\d))?$/.exec(offset) ?? []
-  return new Date(
-    timeMs + (minus ? -1000 : 1000) * (Number(hours) * 3600 + Number(minutes) * 60 + Number(rest)),
-  )
+/** The zone is a name, or an offset with or without a sign. */
+function toZonedTime({ seconds, nanos }: Timestamp, zone: string): Temporal.ZonedDateTime {
+  const id = /^[+-]?\d/.test(zone) ? zone.replace(/^\d/, '+$&') : resolveZoneId(zone)
+  return new Temporal.ZonedDateTime(seconds * 1_000_000_000n + BigInt(nanos), id)
 }

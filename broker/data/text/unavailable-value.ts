@@ -12,9 +12,8 @@ const MAX_JSON_CHARACTERS = 2_000
 
 /** Returns the marker as a text, as bytes in hex and Base64, and as an hstore in JSON. */
 export function listMarkerTexts(text: string): string[] {
-  const bytes = [...new TextEncoder().encode(text)]
-  const hex = bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')
-  return [text, hex, `0x${hex}`, btoa(String.fromCharCode(...bytes)), JSON.stringify({ [text]: text })]
+  const bytes = new TextEncoder().encode(text)
+  return [text, bytes.toHex(), `0x${bytes.toHex()}`, bytes.toBase64(), JSON.stringify({ [text]: text })]
 }
 
 const DEFAULT_FORMS = listJsonForms(UNAVAILABLE_VALUE)

@@ -1,6 +1,6 @@
 /**
  * Reads an absolute time: a date with or without a clock and a zone, or an epoch number. Every other reader of times builds on it.
- * A filter calls it for each record, and luxon and Temporal's polyfill take more than twice as long (ADR 40).
+ * It accepts forms that Temporal rejects, such as `24:00` and the output of Go.
  */
 import { type DateHints, toIsoForm } from './time-forms.ts'
 

@@ -1,6 +1,6 @@
 /**
- * Converts between instants and the wall clock of a time zone, with the rules of `Intl`.
- * Queries call it for each record, and luxon and Temporal's polyfill take 35 times as long (ADR 40).
+ * Converts between instants and the wall clock of a time zone, with the rules of Temporal.
+ * Queries call it for each record, and Temporal takes twelve times as long without this cache (ADR 40).
  */
 import { DAY_MS } from '../../base/index.ts'
 
@@ -11,26 +11,26 @@ export type OffsetRule = (timeMs: number) => number
 
 /** Returns the rule of a zone with a name such as `Europe/Paris`. @throws RangeError if the zone is unknown. */
 export function createOffsetRule(name: string): OffsetRule {
-  const format = new Intl.DateTimeFormat('en-US', { timeZone: name, timeZoneName: 'longOffset' })
-  const askOffsetMs = (timeMs: number) => {
-    const [, sign, hours = 0, minutes = 0, seconds = 0] =
-      /GMT([+-])(\d\d):(\d\d)(?::(\d\d))?/.exec(format.format(timeMs)) ?? []
-    const offsetMs = ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1_000
-    return sign === '-' ? -offsetMs : offsetMs
-  }
-  // `Intl` is slow, so it is asked once for each day, unless the offset changes on that day.
+  const timeZone = resolveZoneId(name)
+  const askOffsetMs = (timeMs: number) =>
+    new Date(timeMs).toTemporalInstant().toZonedDateTimeISO(timeZone).offsetNanoseconds / 1_000_000
+  askOffsetMs(0) // throws now if Temporal lacks the zone
+  // Temporal is asked once for each day, unless the offset changes on that day.
   const dayOffsets = new Map<number, number>()
   const offsetMsOn = (day: number) => {
     if (dayOffsets.size >= MAX_CACHED_DAYS) dayOffsets.clear()
-    const offsetMs = dayOffsets.get(day) ?? askOffsetMs(day * DAY_MS)
-    dayOffsets.set(day, offsetMs)
-    return offsetMs
+    return dayOffsets.get(day) ?? dayOffsets.getOrInsert(day, askOffsetMs(day * DAY_MS))
   }
   return (timeMs) => {
     const day = Math.floor(timeMs / DAY_MS)
     const offsetMs = offsetMsOn(day)
     return offsetMs === offsetMsOn(day + 1) ? offsetMs : askOffsetMs(timeMs)
   }
+}
+
+/** Returns the id that Temporal has for a zone. `Intl` also knows Java's short names, such as PST. @throws RangeError. */
+export function resolveZoneId(timeZone: string): string {
+  return new Intl.DateTimeFormat('en-US', { timeZone }).resolvedOptions().timeZone
 }
 
 /** Returns the instant of a local time. As in Java, a time that occurs twice or never has the earlier offset. */

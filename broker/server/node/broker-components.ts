@@ -1,6 +1,6 @@
 /** Creates the components of a broker, and connects them. `broker-node.ts` starts and stops them. */
 
-import type { DisposableStack, Logger } from '../../base/index.ts'
+import type { Logger } from '../../base/index.ts'
 import type { Runtime } from '../../base/runtime/index.ts'
 import { alterPartition } from '../../protocol/generated/alter-partition.ts'
 import { assignReplicasToDirs } from '../../protocol/generated/assign-replicas-to-dirs.ts'
@@ -54,7 +54,7 @@ import { isVoter, staticConfigsOf } from './static-configs.ts'
 /** What the components need from their node. */
 interface ComponentOwner {
   readonly logger: Logger
-  readonly resources: DisposableStack
+  readonly resources: AsyncDisposableStack
   /** Resolves when the broker may serve clients. */
   readonly ready: Promise<void>
   /** Returns undefined until the node starts. */
@@ -71,7 +71,7 @@ export class BrokerComponents {
   readonly #options: NodeOptions
   readonly #logger: Logger
   readonly #owner: ComponentOwner
-  readonly #resources: DisposableStack
+  readonly #resources: AsyncDisposableStack
   readonly metadataFollower: MetadataFollower
   /**
    * The static configs of the broker. The node adds the listener configs once the ports are known, before the broker

@@ -4,7 +4,7 @@
  * its parts.
  */
 
-import { DisposableStack, type Logger, runInSlices, SECOND_MS } from '../../base/index.ts'
+import { type Logger, runInSlices, SECOND_MS } from '../../base/index.ts'
 import type { Runtime } from '../../base/runtime/index.ts'
 import { KafkaError } from '../../protocol/index.ts'
 import type { FailedDirectory } from '../log/directories/log-directories.ts'
@@ -45,7 +45,7 @@ class BrokerNode implements RunningNode {
   readonly #runtime: Runtime
   readonly #options: NodeOptions
   readonly #logger: Logger
-  readonly #resources = new DisposableStack()
+  readonly #resources = new AsyncDisposableStack()
   readonly #readyForClients = Promise.withResolvers<void>()
   readonly #components: BrokerComponents
   #lifecycle: BrokerLifecycle | null = null
@@ -129,12 +129,12 @@ class BrokerNode implements RunningNode {
     else if (!this.#components.settings.isControlledShutdownEnabled)
       this.#lifecycle?.stopWithoutControlledShutdown('controlled.shutdown.enable is false')
     else await this.#lifecycle?.shutDown()
-    await this.#resources.dispose()
+    await this.#resources.disposeAsync()
   }
 
   /** Closes all resources after a failed start. */
   async closeAfterFailedStart(): Promise<void> {
-    await this.#resources.dispose()
+    await this.#resources.disposeAsync()
   }
 
   recordsIn(): number {

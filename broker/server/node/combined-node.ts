@@ -2,7 +2,7 @@
  * A node with both roles: a controller and a broker in one process. Each role has its own listener. The broker
  * connects to the quorum over TCP, just as it would from a separate node.
  */
-import { DisposableStack, type Logger } from '../../base/index.ts'
+import { type Logger } from '../../base/index.ts'
 import type { Runtime } from '../../base/runtime/index.ts'
 import { startBrokerNode } from './broker-node.ts'
 import { startControllerNode } from './controller-node.ts'
@@ -20,7 +20,7 @@ export async function startCombinedNode(
   options: NodeOptions,
   logger: Logger,
 ): Promise<RunningNode> {
-  const resources = new DisposableStack()
+  const resources = new AsyncDisposableStack()
   const localController = options.controllers.find(({ nodeId }) => nodeId === options.nodeId)
   try {
     const controller = await startControllerNode(
@@ -44,11 +44,11 @@ export async function startCombinedNode(
       }),
       stop: async (stopOptions) => {
         await broker.stop(stopOptions)
-        await resources.dispose()
+        await resources.disposeAsync()
       },
     }
   } catch (error) {
-    await resources.dispose()
+    await resources.disposeAsync()
     throw error
   }
 }

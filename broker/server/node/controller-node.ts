@@ -3,7 +3,7 @@
  * and other controllers.
  */
 
-import { BoundedCache, DisposableStack, type Logger, MIB } from '../../base/index.ts'
+import { BoundedCache, type Logger, MIB } from '../../base/index.ts'
 import type { Runtime } from '../../base/runtime/index.ts'
 import { NEWEST_RELEASE } from '../../model/index.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
@@ -54,7 +54,7 @@ export async function startControllerNode(
   options: NodeOptions,
   logger: Logger,
 ): Promise<RunningNode> {
-  const resources = new DisposableStack()
+  const resources = new AsyncDisposableStack()
   try {
     return await openNode({
       runtime: withCredentials(runtime, 'controller', options),
@@ -63,7 +63,7 @@ export async function startControllerNode(
       resources,
     })
   } catch (error) {
-    await resources.dispose()
+    await resources.disposeAsync()
     throw error
   }
 }
@@ -76,7 +76,7 @@ interface StartContext {
   readonly options: NodeOptions
   readonly logger: Logger
   /** Each step adds the resources that it opens. They are closed when the node stops or fails to start. */
-  readonly resources: DisposableStack
+  readonly resources: AsyncDisposableStack
 }
 
 async function openNode(context: StartContext): Promise<RunningNode> {
@@ -123,7 +123,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
   return {
     port,
     listenerPorts: {},
-    stop: () => resources.dispose(),
+    stop: () => resources.disposeAsync(),
     recordsIn: () => 0,
     metricsSnapshot: () => ({
       diskBytes: log.sizeBytes,

@@ -41,8 +41,8 @@ export async function readSystemCertificates(environment: NodeJS.ProcessEnv): Pr
     ...folderList.map((folder) => read('SSL_CERT_DIR', readPemFolder(folder))),
     ...(extraFile ? [read('NODE_EXTRA_CA_CERTS', readPemFile(extraFile))] : []),
   ])
-  // `default` also follows Node's own flags, such as --use-system-ca. The Electron of the tests lacks the function.
-  const texts = [...(tls.getCACertificates?.('default') ?? tls.rootCertificates), ...machineTexts]
+  // `default` also follows Node's own flags, such as --use-system-ca.
+  const texts = [...tls.getCACertificates('default'), ...machineTexts]
   const byContent = new Map(texts.flatMap(splitPem).map((pem) => [pem.replaceAll(/\s/g, ''), pem]))
   return { certificates: [...byContent.values()], problems }
 }

@@ -35,9 +35,8 @@ export function trimHeapWhenCalm(): CancelTimer {
   return () => clearInterval(timer)
 }
 
-/** The Electron of the tests does not know a thread's CPU time. An event loop also counts as active while other programs have the cores. */
+/** Returns the thread's CPU time, because an event loop also counts as active while other programs have the cores. */
 function readBusyMs(): number {
-  if (typeof process.threadCpuUsage !== 'function') return performance.eventLoopUtilization().active
   const { user, system } = process.threadCpuUsage()
   return (user + system) / 1_000
 }

@@ -63,8 +63,7 @@ export function buildSearchPatterns(text: string, isCaseSensitive: boolean): str
       return `(?:${[1, 2, 4].map((factor) => `\\\\{${factor * token.length}}`).join('|')})`
     if (token === '"') return String.raw`(?:\\{0,3}"|\\u0022)`
     if (token < ' ') return `(?:${token}|\\\\{1,2}${JSON.stringify(token).slice(2, -1)})`
-    const literal =
-      buildEscapedTextPattern(token, isCaseSensitive) ?? token.replace(/[$()*.?[\]^{|}]/, '\\$&')
+    const literal = buildEscapedTextPattern(token, isCaseSensitive) ?? RegExp.escape(token)
     return isJson && /[:,]/.test(token) && /\S/.test(after) ? `${literal} ?` : literal
   }
   const patterns = ['']

@@ -12,7 +12,7 @@ const NUMBER_HEADERS: readonly (readonly [RegExp, readonly number[]])[] = [
 export function readHeaderNumber(name: string, value: Uint8Array | string | null): string | null {
   const sizes = NUMBER_HEADERS.find(([pattern]) => pattern.test(name))?.[1]
   if (sizes === undefined || value === null) return null
-  const bytes = typeof value === 'string' ? Uint8Array.from(atob(value), (byte) => byte.charCodeAt(0)) : value
+  const bytes = typeof value === 'string' ? Uint8Array.fromBase64(value) : value
   // Other frameworks write text under the same names.
   if (!sizes.includes(bytes.length) || bytes.every((byte) => byte >= 0x20 && byte < 0x7f)) return null
   return String(

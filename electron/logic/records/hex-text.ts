@@ -12,19 +12,24 @@ const MAX_SHOWN_BYTES = 64
 /** Reads `0a1b`, `0x0a1b`, `\x0a1b` or `0a 1b` as one character for each byte. Returns null for any other text. */
 export function parseHexBytes(text: string): string | null {
   if (!/^(?:[0\\]x)?[\da-f]{2}(?:\s{0,2}[\da-f]{2})+$/i.test(text)) return null
-  return text
-    .replaceAll(/^[0\\]x|\s/gi, '')
-    .replaceAll(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)))
+  const bytes = Uint8Array.fromHex(text.replaceAll(/^[0\\]x|\s/gi, ''))
+  return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
 }
 
 /** Returns the texts that a field has if it holds the bytes of an id in hex. For any other text, there are none. */
 export function listByteTexts(text: string): readonly string[] {
   const bytes = parseHexBytes(text) ?? ''
   if (bytes.length < MIN_ID_BYTES) return []
-  if (/^[ -~]*$/.test(bytes)) return [btoa(bytes)]
+  if (/^[ -~]*$/.test(bytes)) return [toBytes(bytes).toBase64()]
   const uuids =
-    bytes.length === UUID_BYTES ? [toHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')] : []
-  return [btoa(bytes), bytes, ...uuids]
+    bytes.length === UUID_BYTES
+      ? [
+          toBytes(bytes)
+            .toHex()
+            .replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
+        ]
+      : []
+  return [toBytes(bytes).toBase64(), bytes, ...uuids]
 }
 
 /** Returns the bytes of a UUID or of an id in hex, as one character for each. Returns null for any other text. */
@@ -37,12 +42,12 @@ export function parseIdBytes(text: string): string | null {
 export function listEqualByteTexts(text: string): readonly string[] {
   const bytes = parseHexBytes(text) ?? ''
   if (bytes.length < MIN_ID_BYTES) return []
-  const decoded = new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)))
+  const decoded = new TextDecoder().decode(toBytes(bytes))
   return [...listByteTexts(text), ...(decoded.includes('\ufffd') ? [] : [decoded])]
 }
 
-function toHex(bytes: string): string {
-  return Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('')
+function toBytes(characters: string): Uint8Array {
+  return Uint8Array.from(characters, (character) => character.charCodeAt(0))
 }
 
 /**
@@ -55,8 +60,8 @@ export function formatAsHex(text: string, isBytes = false): string | null {
     text.length <= MAX_SHOWN_BYTES &&
     (isBytes ? /[^ -~]/ : /(?![\t\n\r])\p{Cc}(?!\[)/u).test(text) &&
     !/[\u0100-\uffff]/.test(text)
-  const bytes = BASE64_ID.test(text) ? atob(text) : isAvroBytes ? text : null
-  return bytes && toHex(bytes)
+  if (BASE64_ID.test(text)) return Uint8Array.fromBase64(text).toHex()
+  return isAvroBytes ? toBytes(text).toHex() : null
 }
 
 /**

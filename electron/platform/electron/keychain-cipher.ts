@@ -9,28 +9,6 @@ import type { SecretCipher } from '../platform.ts'
 /** Marks text that the keychain has encrypted. */
 const KEYCHAIN_PREFIX = 'keychain:'
 
-interface BlockingStorage {
-  isEncryptionAvailable(): boolean
-  encryptString(text: string): Buffer
-  decryptString(bytes: Buffer): string
-}
-
-// The cast is safe, because these functions are called only in an Electron that lacks the asynchronous ones.
-const blocking = safeStorage as typeof safeStorage & BlockingStorage
-
-/** ELECTRON_OVERRIDE_DIST_PATH can select an older Electron, which has only the blocking functions. The results are the same. */
-const keychain =
-  typeof safeStorage.isAsyncEncryptionAvailable === 'function'
-    ? safeStorage
-    : {
-        isAsyncEncryptionAvailable: async () => blocking.isEncryptionAvailable(),
-        encryptStringAsync: async (text: string) => blocking.encryptString(text),
-        decryptStringAsync: async (bytes: Buffer) => ({
-          result: blocking.decryptString(bytes),
-          shouldReEncrypt: false,
-        }),
-      }
-
 export function createKeychainCipher(dataDirectory: string): SecretCipher {
   const fileCipher = createFileCipher(dataDirectory)
   return {
@@ -39,7 +17,7 @@ export function createKeychainCipher(dataDirectory: string): SecretCipher {
     async decrypt(text, onOutdated) {
       if (!text.startsWith(KEYCHAIN_PREFIX)) return fileCipher.decrypt(text)
       const bytes = Buffer.from(text.slice(KEYCHAIN_PREFIX.length), 'base64')
-      const { result, shouldReEncrypt } = await keychain.decryptStringAsync(bytes).catch(explainRefusal)
+      const { result, shouldReEncrypt } = await safeStorage.decryptStringAsync(bytes).catch(explainRefusal)
       if (shouldReEncrypt || hasPublicKey(bytes)) onOutdated?.()
       return result
     },
@@ -48,9 +26,9 @@ export function createKeychainCipher(dataDirectory: string): SecretCipher {
 
 /** Returns null on Linux without a keyring, because Electron would then encrypt with a publicly known password. */
 async function encryptWithKeychain(secret: string): Promise<string | null> {
-  if (!(await keychain.isAsyncEncryptionAvailable())) return null
+  if (!(await safeStorage.isAsyncEncryptionAvailable())) return null
   if (process.platform === 'linux' && safeStorage.getSelectedStorageBackend() === 'basic_text') return null
-  const bytes = await keychain.encryptStringAsync(secret).catch(explainRefusal)
+  const bytes = await safeStorage.encryptStringAsync(secret).catch(explainRefusal)
   return hasPublicKey(bytes) ? null : KEYCHAIN_PREFIX + bytes.toString('base64')
 }
 

@@ -149,12 +149,12 @@ export class TracedValue {
 
 /** Returns the pattern of a text that has the value as a whole. The reader thread tests it, so that only matches leave it. */
 function buildPattern(value: string, isUnique: boolean): string {
-  const text = escapePattern(value)
+  const text = RegExp.escape(value)
   const jsonText = JSON.stringify(value).slice(1, -1)
-  const escapedText = buildEscapedTextPattern(jsonText, !isUnique) ?? escapePattern(jsonText)
-  const byteTexts = listByteTexts(value).map((each) => escapePattern(JSON.stringify(each).slice(1, -1)))
+  const escapedText = buildEscapedTextPattern(jsonText, !isUnique) ?? RegExp.escape(jsonText)
+  const byteTexts = listByteTexts(value).map((each) => RegExp.escape(JSON.stringify(each).slice(1, -1)))
   const quoted = `"(?:${[escapedText, ...byteTexts].join('|')})"`
-  const embedded = escapePattern(JSON.stringify(JSON.stringify(value)).slice(1, -1))
+  const embedded = RegExp.escape(JSON.stringify(JSON.stringify(value)).slice(1, -1))
   // In Protobuf and Avro without a schema, any byte can follow a string, but its length stands before it.
   const sizeBytes = Buffer.byteLength(value)
   const lengths = [sizeBytes, 2 * sizeBytes].map((code) => `\\u{${code.toString(16)}}`).join('')
@@ -173,10 +173,6 @@ function buildPattern(value: string, isUnique: boolean): string {
         ]
       : []),
   ].join('|')
-}
-
-function escapePattern(text: string): string {
-  return text.replaceAll(/[$()*+./?[\\\]^{|}]/g, String.raw`\$&`)
 }
 
 function shorten(text: string): string {

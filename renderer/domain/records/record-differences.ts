@@ -40,8 +40,5 @@ function comparePayloads(part: 'key' | 'value', before: Payload, after: Payload)
 
 function toText({ kind, text, base64 }: Payload): string {
   if (kind === 'null' || kind === 'empty') return `(${kind})`
-  return (
-    text ??
-    `0x${Array.from(atob(base64 ?? ''), (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('')}`
-  )
+  return text ?? `0x${Uint8Array.fromBase64(base64 ?? '').toHex()}`
 }

@@ -131,7 +131,7 @@ function toEditedValue(payload: Payload): EditedValue | null {
 
 /** The shown text has readable decimals and times. The stored envelope converts them back. */
 function openForEditing(shownText: string, base64: string): EditedValue | null {
-  const envelope = decodeUtf8(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)))
+  const envelope = decodeUtf8(Uint8Array.fromBase64(base64))
   const payload = parseJson(openEnvelope(shownText))
   if (envelope === null || !payload.isOk) return null
   return { type: 'text', text: formatJson(payload.root), format: 'text', envelope }

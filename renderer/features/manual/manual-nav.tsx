@@ -104,7 +104,7 @@ function Results({ query }: { readonly query: string }) {
 }
 
 function Marked({ text, words }: { readonly text: string; readonly words: readonly string[] }) {
-  const pattern = words.map((word) => word.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|')
+  const pattern = words.map((word) => RegExp.escape(word)).join('|')
   // Every second part of the split is a match.
   const parts = text.split(new RegExp(`(${pattern})`, 'i'))
   return <span>{parts.map((part, index) => (index % 2 === 0 ? part : <mark key={index}>{part}</mark>))}</span>

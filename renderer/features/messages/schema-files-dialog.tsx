@@ -11,7 +11,6 @@ import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { readTextFile } from '../../domain/files/read-text-file.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { bytesToBase64 } from '../../lib/bytes.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/fields/select-field.tsx'
@@ -176,6 +175,6 @@ async function readSchemaFile(file: File, kind: SchemaKind, client: AppReader): 
     throw new AppError('invalid-input', `${name} is larger than ${formatBytes(MAX_DESCRIPTOR_SET_BYTES)}.`)
   return client.producing.readDescriptorSet({
     name,
-    base64: bytesToBase64(new Uint8Array(await file.arrayBuffer())),
+    base64: new Uint8Array(await file.arrayBuffer()).toBase64(),
   })
 }

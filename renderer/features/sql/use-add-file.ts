@@ -1,7 +1,6 @@
 import { useState } from 'react'
 import { FILE_CHUNK_BYTES } from '#contract/kafka/sql'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { bytesToBase64 } from '../../lib/bytes.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
 /** Copies a file that the user picks to the folder that queries can read. While it copies, `run` cancels. */
@@ -16,7 +15,7 @@ export function useAddFile(): {
       setPercent(Math.floor((100 * offset) / Math.max(1, file.size)))
       isLast = offset + FILE_CHUNK_BYTES >= file.size
       const bytes = new Uint8Array(await file.slice(offset, offset + FILE_CHUNK_BYTES).arrayBuffer())
-      await client.sql.addFile({ name: file.name, offset, base64: bytesToBase64(bytes), isLast })
+      await client.sql.addFile({ name: file.name, offset, base64: bytes.toBase64(), isLast })
     }
   })
   const run = () => {

@@ -91,7 +91,6 @@ function createColorResolver(): (name: string) => string {
     context.fillStyle = getComputedStyle(probe).color
     context.fillRect(0, 0, 1, 1)
     probe.remove()
-    const [red = 0, green = 0, blue = 0] = context.getImageData(0, 0, 1, 1).data
-    return `#${[red, green, blue].map((channel) => channel.toString(16).padStart(2, '0')).join('')}`
+    return `#${Uint8Array.from(context.getImageData(0, 0, 1, 1).data.subarray(0, 3)).toHex()}`
   }
 }

@@ -103,6 +103,8 @@ function evaluateCall(
   const argumentAt = (index: number) => toOnlyValue(evaluate(args[index], context))
   if (method.startsWith('replace') && argumentAt(1) === String.raw`\$&` && isEscaping(argumentAt(0)))
     return [LITERAL_TEXT]
+  if (method === 'escape' && callee.object.type === 'Identifier' && callee.object.name === 'RegExp')
+    return [LITERAL_TEXT]
   if (method === 'keys' && callee.object.type === 'Identifier' && callee.object.name === 'Object') {
     const object = argumentAt(0)
     return typeof object !== 'string' && 'fields' in object ? [{ items: [...object.fields.keys()] }] : UNKNOWN

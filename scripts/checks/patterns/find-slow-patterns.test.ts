@@ -62,6 +62,7 @@ describe('the check of regular expressions', () => {
     'const a = /<!--.*?(?:-->|$)/gs',
     "const a = /'(?:[^']|'')*'/g",
     String.raw`new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'i')`,
+    'new RegExp(RegExp.escape(text))',
   ])('accepts %j', (text) => {
     expect(check(text)).toBe('')
   })

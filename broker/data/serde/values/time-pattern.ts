@@ -122,7 +122,7 @@ function toToken(part: string, pattern: string): Token {
     return { letter: '', source: part === '[' ? '(?:' : ')?', format: () => '' }
   if (!/^[a-zA-Z]|^'$/.test(part)) {
     const text = part.startsWith("'") ? part.slice(1, -1).replaceAll("''", "'") || "'" : part
-    return { letter: '', source: text.replace(/[^\w ]/g, '\\$&'), format: () => text }
+    return { letter: '', source: RegExp.escape(text), format: () => text }
   }
   const width = part.length
   const letter = part.charAt(0).replace('u', 'y').replace('L', 'M').replace('q', 'Q')

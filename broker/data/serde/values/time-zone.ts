@@ -1,4 +1,4 @@
-/** Time zones, with the rules of `Intl`. */
+/** Time zones with Java's ids, and their names. */
 import { quoteValue } from '../../text/quoted-text.ts'
 import { createOffsetRule, type OffsetRule } from '../../time/zone-offset.ts'
 import { DataError } from '../model/data-error.ts'

@@ -3,7 +3,6 @@
  * contains the value of a variable, unless that value is only a list of addresses. It refers to the variable instead.
  */
 import type { ComposeService } from '../compose-service.ts'
-import { escapeRegex } from '../shell/expand.ts'
 import type { ContainerAccess, DockerPlan } from './docker-plan.ts'
 
 /** `nc` and similar programs take the port as the next word. */
@@ -83,7 +82,7 @@ export class Redirector {
       .toSorted(([, a], [, b]) => b.length - a.length)
     const replacements = this.#findReplacements(text)
     const isCut = (value: string) =>
-      [...text.matchAll(new RegExp(escapeRegex(value), 'g'))].some(({ index }) =>
+      [...text.matchAll(new RegExp(RegExp.escape(value), 'g'))].some(({ index }) =>
         replacements.some(
           ({ start, end }) =>
             index < end && index + value.length > start && (index < start || index + value.length > end),
@@ -92,7 +91,7 @@ export class Redirector {
     if (variables.some(([, value]) => isCut(value) && !this.#isAddressList(value))) return null
     // Pattern cost: the alternatives are literal texts.
     const pattern = new RegExp(
-      [...variables.map(([, value]) => escapeRegex(value)), String.raw`\$`].join('|'),
+      [...variables.map(([, value]) => RegExp.escape(value)), String.raw`\$`].join('|'),
       'g',
     )
     let isSafe = true

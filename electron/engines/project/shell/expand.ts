@@ -49,7 +49,7 @@ export function expandRegex(shell: Shell, word: Word): string {
   return withClasses(
     join(
       toPieces(shell, word).map((piece) =>
-        piece.kind === 'quoted' ? { ...piece, text: escapeRegex(piece.text) } : piece,
+        piece.kind === 'quoted' ? { ...piece, text: RegExp.escape(piece.text) } : piece,
       ),
     ),
   )
@@ -96,10 +96,6 @@ export function splitText(shell: Shell, text: string, maxCount = MAX_WORDS): str
   return fields
 }
 
-export function escapeRegex(text: string): string {
-  return text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')
-}
-
 /** Replaces classes such as `[:space:]`, which JavaScript lacks. */
 export function withClasses(source: string): string {
   return source.replaceAll(/\[:(\w+):\]/g, (all, name: string) => CHARACTER_CLASSES[name] ?? all)
@@ -107,10 +103,9 @@ export function withClasses(source: string): string {
 
 function readSeparators(shell: Shell) {
   const characters = shell.readText('IFS') ?? ' \t\n'
-  const toClass = (removed: RegExp) =>
-    `[${characters.replaceAll(removed, '').replaceAll(/[\\\]^-]/g, '\\$&')}]`
+  const toClass = (removed: RegExp) => `[${RegExp.escape(characters.replaceAll(removed, ''))}]`
   const blank = toClass(/[^ \t\n]/g)
-  // Pattern cost: the second alternative takes the run of blanks on which the first has failed.
+  // The time is linear, because the second alternative takes the run of blanks on which the first has failed.
   return { blank, separator: new RegExp(`${blank}*${toClass(/[ \t\n]/g)}${blank}*|${blank}+`) }
 }
 
@@ -126,7 +121,7 @@ function toPattern(pieces: readonly Piece[]): string {
   for (const [token, escaped] of withClasses(glob).matchAll(/\\(.)|\[[^\]]{1,256}\]|\*+|./gs)) {
     if (token.startsWith('*')) parts.push('')
     else if (token.startsWith('[') && token.length > 1) parts.push(parts.pop() + token.replace(/^\[!/, '[^'))
-    else parts.push(parts.pop() + (token === '?' ? '.' : escapeRegex(escaped ?? token)))
+    else parts.push(parts.pop() + (token === '?' ? '.' : RegExp.escape(escaped ?? token)))
   }
   // The earliest place of a part between two stars leaves the most room. A lookahead keeps it from trying others.
   return parts

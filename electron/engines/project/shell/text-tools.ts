@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { readOptions } from '../marked.ts'
 import { findFileDoubt, openFile } from './conditions.ts'
-import { countFrom, escapeRegex, withClasses } from './expand.ts'
+import { countFrom, withClasses } from './expand.ts'
 import { type Answer, type Shell, UNKNOWN } from './shell.ts'
 
 /** Returns the output, or null if Loupe does not know it. */
@@ -62,7 +62,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
     // Perl's `\K` leaves what precedes it out of the match.
     const extended = isPerl ? text.replace(/^(.*)\\K/, '(?<=$1)') : text
     let source = flags.includes('F')
-      ? escapeRegex(text)
+      ? RegExp.escape(text)
       : withClasses(/[EP]/.test(flags) ? extended : toExtended(text))
     if (flags.includes('w')) source = String.raw`(?<!\w)(?:${source})(?!\w)`
     // Pattern cost: `runScripts` has a time limit.

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { decodeBase64, decodeBase64Range, hexRow, hexRowStarts } from './hex.ts'
+import { decodeBase64Range, hexRow, hexRowStarts } from './hex.ts'
 
 const hexRows = (bytes: Uint8Array, bytesPerRow = 16) =>
   hexRowStarts(bytes.length, bytesPerRow).map((start) => hexRow(bytes.subarray(start), start, bytesPerRow))
 
 describe('hex rows', () => {
   it('contain sixteen bytes as hex digits and as characters', () => {
-    const rows = hexRows(decodeBase64(btoa('Kafka\u0000\u00ff0123456789')))
+    const rows = hexRows(Uint8Array.fromBase64(btoa('Kafka\u0000\u00ff0123456789')))
     expect(rows).toHaveLength(2)
     expect(rows[0]).toEqual({
       address: '00000000',

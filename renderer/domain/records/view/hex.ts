@@ -12,13 +12,6 @@ export const BYTES_PER_ROW = 16
 /** Number of bytes in half a row. An extra space separates the two halves. */
 const HALF_ROW_BYTES = 8
 
-export function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
-  const binary = atob(base64)
-  const bytes = new Uint8Array(binary.length)
-  for (let index = 0; index < binary.length; index += 1) bytes[index] = binary.charCodeAt(index)
-  return bytes
-}
-
 /**
  * Decodes `length` bytes, starting at the byte offset `start`. Decoding a whole payload of several megabytes would
  * block the UI.
@@ -26,7 +19,7 @@ export function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
 export function decodeBase64Range(base64: string, start: number, length: number): Uint8Array<ArrayBuffer> {
   const groupStart = Math.floor(start / 3) // base64 encodes 3 bytes as 4 characters
   const groupEnd = Math.ceil((start + length) / 3)
-  const bytes = decodeBase64(base64.slice(groupStart * 4, groupEnd * 4))
+  const bytes = Uint8Array.fromBase64(base64.slice(groupStart * 4, groupEnd * 4))
   return bytes.subarray(start - groupStart * 3, start - groupStart * 3 + length)
 }
 
@@ -38,7 +31,7 @@ export function hexRowStarts(sizeBytes: number, bytesPerRow = BYTES_PER_ROW): re
 /** Formats the bytes of one row, which starts at the offset `start`. */
 export function hexRow(bytes: Uint8Array, start: number, bytesPerRow = BYTES_PER_ROW): HexRow {
   const rowBytes = [...bytes.subarray(0, bytesPerRow)]
-  const hexBytes = rowBytes.map((byte) => byte.toString(16).padStart(2, '0'))
+  const hexBytes = bytes.subarray(0, bytesPerRow).toHex().match(/../g) ?? []
   const halves = [hexBytes.slice(0, HALF_ROW_BYTES), hexBytes.slice(HALF_ROW_BYTES)].filter(
     ({ length }) => length > 0,
   )

@@ -9,7 +9,6 @@ import { CopyButton } from '../../../ui/copy-button.tsx'
 import { CaveatNotes } from '../../caveats/caveat-notes.tsx'
 import { JsonTree, type RenderScalarActions } from '../json-tree.tsx'
 import { PayloadText } from '../payload-text.tsx'
-import { decodeBase64 } from './hex.ts'
 import { HexView, LongText } from './long-payload.tsx'
 import { MarkedText, type Marks } from './marked-text.tsx'
 import { type RecordText, readCopiedText } from './record-texts.ts'
@@ -92,5 +91,8 @@ export function PayloadActions({
 /** Saves the raw bytes of the payload to a file. */
 export function savePayload(payload: Payload, fileName: string): void {
   const extension = payload.kind === 'json' ? 'json' : payload.kind === 'text' ? 'txt' : 'bin'
-  saveFile(`${fileName}.${payload.format === 'xml' ? 'xml' : extension}`, decodeBase64(payload.base64 ?? ''))
+  saveFile(
+    `${fileName}.${payload.format === 'xml' ? 'xml' : extension}`,
+    Uint8Array.fromBase64(payload.base64 ?? ''),
+  )
 }

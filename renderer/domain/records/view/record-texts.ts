@@ -15,7 +15,7 @@ import { indentXml, looksLikeXml } from '#logic/records/xml-text'
 import { decodeUtf8 } from '../../../lib/bytes.ts'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
 import { showLetters } from '../json-tree.tsx'
-import { decodeBase64, hexRow } from './hex.ts'
+import { hexRow } from './hex.ts'
 
 /** `original` is the text without formatting. */
 export type PayloadView = 'tree' | 'text' | 'original' | 'hex'
@@ -58,7 +58,7 @@ export function chooseView({ kind, text, sizeBytes }: Payload): PayloadView {
 /** Returns the key as a condition names it: its text, or the number of a Long or an Integer. */
 export function readKeyText({ text, base64, sizeBytes }: Payload): string | null {
   if (text !== null || base64 === null || sizeBytes > LONG_BYTES) return text
-  return readInteger(hexRow(decodeBase64(base64), 0, LONG_BYTES).hex)
+  return readInteger(hexRow(Uint8Array.fromBase64(base64), 0, LONG_BYTES).hex)
 }
 
 /** With a `view` of null, each payload has the view that fits it. */
@@ -86,7 +86,8 @@ export function listRecordTexts(
 function toText(payload: Payload, view: PayloadView | null, number: string | null): Omit<RecordText, 'part'> {
   const { kind, text, sizeBytes, base64 } = payload
   if (view === 'hex' || (text === null && sizeBytes > MAX_INLINE_BYTES)) return { form: 'hex', text: '' }
-  if (text === null) return { form: 'text', text: number ?? hexRow(decodeBase64(base64 ?? ''), 0).hex.trim() }
+  if (text === null)
+    return { form: 'text', text: number ?? hexRow(Uint8Array.fromBase64(base64 ?? ''), 0).hex.trim() }
   if (kind === 'json' && payload.isPartial !== true && (view ?? chooseView(payload)) === 'tree')
     return { form: 'tree', text: showLetters(openEnvelope(text)) }
   const xml = readXml(payload)
@@ -98,7 +99,7 @@ function toText(payload: Payload, view: PayloadView | null, number: string | nul
 
 /** Returns the XML of a payload, or null. In the format XML, `text` has the fields as JSON. */
 export function readXml({ format, text, base64 }: Payload): string | null {
-  const source = format === 'xml' ? decodeUtf8(decodeBase64(base64 ?? '')) : text
+  const source = format === 'xml' ? decodeUtf8(Uint8Array.fromBase64(base64 ?? '')) : text
   return source !== null && looksLikeXml(source) ? source : null
 }
 

@@ -6,7 +6,6 @@ import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../../bridge/contract-requests.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { bytesToBase64 } from '../../../lib/bytes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, LinkButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
@@ -101,9 +100,9 @@ export function AddDialog({
       let path = typeof source === 'string' ? source : ''
       for (let offset = 0; typeof source !== 'string' && offset <= source.size; offset += FILE_CHUNK_BYTES) {
         setStep(`Copied ${formatBytes(offset)} of ${formatBytes(source.size)}`)
-        const base64 = bytesToBase64(
-          new Uint8Array(await source.slice(offset, offset + FILE_CHUNK_BYTES).arrayBuffer()),
-        )
+        const base64 = new Uint8Array(
+          await source.slice(offset, offset + FILE_CHUNK_BYTES).arrayBuffer(),
+        ).toBase64()
         path = await client.javaPlugins.upload({ name: source.name, offset, base64 })
       }
       setStep('Getting and checking the jars')

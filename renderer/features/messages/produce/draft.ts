@@ -349,7 +349,7 @@ function indent(draft: PayloadDraft): PayloadDraft {
 }
 
 function readBytes({ base64 }: Payload): Uint8Array {
-  return Uint8Array.from(atob(base64 ?? ''), (character) => character.charCodeAt(0))
+  return Uint8Array.fromBase64(base64 ?? '')
 }
 
 /** Returns null if the payload has no schema, or if its schema cannot be selected in the Produce panel. */
@@ -370,7 +370,7 @@ export function withMode(draft: PayloadDraft, mode: PayloadMode): PayloadDraft {
   }
   if (mode === 'text' && draft.text === '' && draft.mode === 'hex') {
     const hexPairs = draft.hex.match(/[0-9a-f]{2}/gi) ?? []
-    const text = decodeUtf8(Uint8Array.from(hexPairs, (hexPair) => Number.parseInt(hexPair, 16)))
+    const text = decodeUtf8(Uint8Array.fromHex(hexPairs.join('')))
     return { ...draft, mode, text: text ?? '' }
   }
   return { ...draft, mode }

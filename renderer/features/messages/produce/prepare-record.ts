@@ -7,7 +7,7 @@ import { formatBytes } from '#broker/data'
 import type { PayloadInput, ProduceInput } from '#contract/kafka/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#logic/producing/template'
-import { bytesToBase64, parseHex, utf8Size } from '../../../lib/bytes.ts'
+import { parseHex, utf8Size } from '../../../lib/bytes.ts'
 import { parseJson } from '../../../lib/json-lossless.ts'
 import { identifyEncoding, type PayloadDraft, type ProduceDraft, toEncodingInput } from './draft.ts'
 import { findJsonProblem, looksLikeJson, MAX_COPIED_CHARACTERS, withoutMark } from './json-problem.ts'
@@ -137,7 +137,7 @@ function preparePayload(
       const bytesOrError = parseHex(draft.hex)
       if (typeof bytesOrError === 'string') return { ...NO_BYTES, problem: bytesOrError }
       return {
-        input: { type: 'base64', base64: bytesToBase64(bytesOrError) },
+        input: { type: 'base64', base64: bytesOrError.toBase64() },
         sizeBytes: bytesOrError.length,
         problem: null,
       }
@@ -164,7 +164,9 @@ function preparePayload(
           ...(sourceBase64 === null && base64 && needsOriginal && { originalBase64: base64 }),
         },
         sizeBytes:
-          sourceBase64 === null ? utf8Size(text) + sizeAroundPayload(draft) : atob(sourceBase64).length,
+          sourceBase64 === null
+            ? utf8Size(text) + sizeAroundPayload(draft)
+            : Uint8Array.fromBase64(sourceBase64).length,
         problem,
       }
     }

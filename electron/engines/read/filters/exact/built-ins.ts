@@ -143,7 +143,7 @@ export function replaceJson({ fromText, isExact }: Numbers, mark: string): void 
     return copiedEnd === 0 ? text : markedText + text.slice(copiedEnd)
   }
 
-  JSON.parse = (text: unknown, revive?: (name: string, item: unknown) => unknown) => {
+  JSON.parse = (text: unknown, revive?: unknown) => {
     const found: (readonly [number: unknown, source: string])[] = []
     const readMark = (item: unknown) =>
       typeof item === 'string' && item.startsWith(mark) ? found[+item.slice(mark.length)] : undefined
