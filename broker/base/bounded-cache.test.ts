@@ -29,3 +29,12 @@ it('keeps a result, but no failure', async () => {
   expect(await cache.getOrCreate('a', async () => 1)).toBe(1)
   expect(await cache.getOrCreate('a', async () => 2)).toBe(1)
 })
+
+it('keeps its size with the methods that insert a missing entry', () => {
+  const cache = new BoundedCache<string, number>(1)
+  cache.getOrInsert('a', 1)
+  cache.getOrInsert('b', 2)
+  expect([...cache]).toEqual([['b', 2]])
+  cache.getOrInsertComputed('c', () => 3)
+  expect([...cache]).toEqual([['c', 3]])
+})

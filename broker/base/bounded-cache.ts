@@ -27,6 +27,16 @@ export class BoundedCache<Key, Value> extends Map<Key, Value> {
     return super.set(key, value)
   }
 
+  /** The inherited method would not call `set`, and so would exceed the size. */
+  override getOrInsert(key: Key, value: Value): Value {
+    return this.getOrCreate(key, () => value)
+  }
+
+  /** Like `getOrInsert`. */
+  override getOrInsertComputed(key: Key, create: (key: Key) => Value): Value {
+    return this.getOrCreate(key, create)
+  }
+
   /** A promise that rejects is forgotten, so that the next call tries again. */
   getOrCreate(key: Key, create: (key: Key) => Value): Value {
     const cachedValue = this.get(key)

@@ -7,9 +7,7 @@ export function groupBy<Item, Key, Value>(
   const groups = new Map<Key, Value[]>()
   for (const item of items) {
     const key = keyOf(item)
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [toValue(item)])
-    else group.push(toValue(item))
+    groups.getOrInsert(key, []).push(toValue(item))
   }
   return groups
 }

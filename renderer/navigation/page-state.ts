@@ -91,9 +91,7 @@ function subscribe(listener: () => void): () => void {
 }
 
 function getOrCreateTabState(path: string): Map<string, unknown> {
-  const values = statesByPath.get(path) ?? new Map<string, unknown>()
-  statesByPath.set(path, values)
-  return values
+  return statesByPath.getOrInsert(path, new Map<string, unknown>())
 }
 
 /** A stored name has at most 1,024 characters, and the path of several topics can have more. */

@@ -76,9 +76,7 @@ export function assignStickily(
 }
 
 function addPartition(share: Share, topic: string, partition: number): void {
-  const partitions = share.partitionsByTopic.get(topic)
-  if (partitions === undefined) share.partitionsByTopic.set(topic, [partition])
-  else partitions.push(partition)
+  share.partitionsByTopic.getOrInsert(topic, []).push(partition)
   share.count += 1
 }
 

@@ -150,9 +150,7 @@ export class RecordReader {
           void this.#fetch(leader, [partition])
           continue
         }
-        const leaderPartitions = partitionsByLeader.get(leader)
-        if (leaderPartitions === undefined) partitionsByLeader.set(leader, [partition])
-        else leaderPartitions.push(partition)
+        partitionsByLeader.getOrInsert(leader, []).push(partition)
       }
     }
     if (nowMs >= this.#refreshedAtMs + (refreshIntervalMs ?? Number.POSITIVE_INFINITY))

@@ -112,9 +112,7 @@ export function findLabels<Each extends Member>(
 ): ReadonlyMap<Each, readonly Label[]> {
   const labelsByMember = new Map<Each, Label[]>()
   const add = (value: Each, labels: readonly Label[]) => {
-    const earlier = labelsByMember.get(value)
-    if (earlier === undefined) labelsByMember.set(value, [...labels])
-    else earlier.push(...labels)
+    labelsByMember.getOrInsert(value, []).push(...labels)
   }
   // Pairs with the same values share one array.
   const unlabelledLists = new Set<readonly Each[]>()

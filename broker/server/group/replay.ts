@@ -28,9 +28,7 @@ export function replayInTransaction(
 ): void {
   if (record.type === 'offset' && record.value !== null)
     state.positions.set(record.value, state.nextPosition++)
-  const records = state.transactionRecords.get(producerId)
-  if (records === undefined) state.transactionRecords.set(producerId, [record])
-  else records.push(record)
+  state.transactionRecords.getOrInsert(producerId, []).push(record)
 }
 
 /** Applies the records of a committed transaction, or discards the records of an aborted transaction. */

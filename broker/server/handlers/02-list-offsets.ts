@@ -93,8 +93,7 @@ function groupByTopic(requested: ListOffsetsRequest['topics']): [string, Map<num
   const topics = new Map<string, Map<number, PartitionEntry>>()
   for (const { name, partitions } of requested) {
     for (const partition of partitions) {
-      const entries = topics.get(name) ?? new Map<number, PartitionEntry>()
-      topics.set(name, entries)
+      const entries = topics.getOrInsert(name, new Map<number, PartitionEntry>())
       entries.set(partition.partitionIndex, { partition, isDuplicate: entries.has(partition.partitionIndex) })
     }
   }

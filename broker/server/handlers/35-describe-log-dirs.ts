@@ -51,8 +51,7 @@ function describeDirectory(
     const { totalBytes, usableBytes } = manager.diskSpace()
     const topics = new Map<string, DescribeLogDirsResponsePartitionInput[]>()
     const addReplica = (log: PartitionLog, isFutureKey: boolean) => {
-      const partitions = topics.get(log.topic) ?? []
-      topics.set(log.topic, partitions)
+      const partitions = topics.getOrInsert(log.topic, [])
       partitions.push({
         partitionIndex: log.partition,
         partitionSize: log.sizeBytes,

@@ -40,9 +40,7 @@ export const describeUserScramCredentialsHandler = brokerHandler({
 function groupCredentialsByUser(credentials: Iterable<UserScramCredentialRecord>) {
   const credentialsByUser = new Map<string, { mechanism: number; iterations: number }[]>()
   for (const { name, mechanism, iterations } of credentials) {
-    const userCredentials = credentialsByUser.get(name) ?? []
-    credentialsByUser.set(name, userCredentials)
-    userCredentials.push({ mechanism, iterations })
+    credentialsByUser.getOrInsert(name, []).push({ mechanism, iterations })
   }
   return credentialsByUser
 }

@@ -108,8 +108,7 @@ export class SchemaCache implements SchemaLookup {
   }
 
   #applySchemaChange(subject: string, version: number, storedSchema: StoredSchema | null): void {
-    const versions = this.#schemaIdsBySubject.get(subject) ?? new Map<number, number>()
-    this.#schemaIdsBySubject.set(subject, versions)
+    const versions = this.#schemaIdsBySubject.getOrInsert(subject, new Map<number, number>())
     if (storedSchema === null) {
       versions.delete(version)
       return

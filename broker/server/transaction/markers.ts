@@ -107,9 +107,7 @@ export class TransactionMarkerSender {
   ): Promise<ErrorName> {
     const { leaderId, topic, partition } = destination
     return new Promise((resolve) => {
-      const queue = this.#queueByLeader.get(leaderId) ?? []
-      queue.push({ transaction, topic, partition, resolve })
-      this.#queueByLeader.set(leaderId, queue)
+      this.#queueByLeader.getOrInsert(leaderId, []).push({ transaction, topic, partition, resolve })
       if (this.#busyBrokers.has(leaderId)) return
       this.#busyBrokers.add(leaderId)
       // Send in a microtask, so that one request contains all partitions of a transaction.

@@ -72,9 +72,7 @@ function parseOptions(words: readonly string[], commandNumber: number): CommandO
     if (OPTIONS_WITHOUT_VALUE.has(name))
       options.set(name, name === '--cluster' ? [CLUSTER_RESOURCE_NAME] : [])
     else if (OPTIONS_WITH_VALUE.has(name)) {
-      const values = options.get(name) ?? []
-      values.push(args.next().value ?? '')
-      options.set(name, values)
+      options.getOrInsert(name, []).push(args.next().value ?? '')
     } else throw new SyntaxError(`Command ${commandNumber} contains ${name}, which Loupe cannot import.`)
   }
   return options

@@ -65,7 +65,5 @@ export class WaitingLetters<Letter extends { readonly key: Buffer }> {
 }
 
 function addTo<Item>(lists: Map<string, Item[]>, name: string, item: Item): void {
-  const list = lists.get(name)
-  if (list === undefined) lists.set(name, [item])
-  else list.push(item)
+  lists.getOrInsert(name, []).push(item)
 }

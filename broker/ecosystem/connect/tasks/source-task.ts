@@ -185,9 +185,7 @@ class SourceWriter {
         }
         const encoding = pipeline.encode(transformed)
         const encoded = encoding instanceof Promise ? await encoding : encoding
-        const topicRecords = recordsByTopic.get(transformed.topic)
-        if (topicRecords === undefined) recordsByTopic.set(transformed.topic, [encoded])
-        else topicRecords.push(encoded)
+        recordsByTopic.getOrInsert(transformed.topic, []).push(encoded)
       } catch (error) {
         tolerate(error, this.#context)
       }

@@ -13,8 +13,7 @@ export function spellingsOfRecords(payloads: readonly Buffer[]): Spellings {
     if (node.kind === 'array') for (const item of node.items) add(item, names)
     if (node.kind !== 'object') return
     for (const { key, value } of node.entries) {
-      const inner = names.get(key) ?? new Map()
-      names.set(key, inner)
+      const inner = names.getOrInsert(key, new Map())
       add(value, inner)
     }
   }

@@ -55,8 +55,7 @@ export function createPartitionerCheck(
 
 /** Without a join, any partitioner will do, as long as a key stays in one partition. */
 function createSplitKeyCheck(run: RunContext, topic: PlannedTopic): Check {
-  const partitions = partitionsOfKeys.get(topic) ?? new Map<string, number>()
-  partitionsOfKeys.set(topic, partitions)
+  const partitions = partitionsOfKeys.getOrInsert(topic, new Map<string, number>())
   let readCount = 0
   return (records) => {
     const sample = records.slice(0, Math.max(SAMPLE_RECORDS, FIRST_RECORDS - readCount))

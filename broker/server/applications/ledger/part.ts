@@ -65,8 +65,7 @@ export class Part {
     else if (kind === 'transaction') add(this.transactionalIds, subject)
     else if (kind === 'transactionCommit') add(this.transactionGroups, subject)
     else if ((kind === 'member' || kind === 'subscribed') && this.memberships.size < MAX_LINKS) {
-      const topics = this.memberships.get(subject) ?? new Set()
-      this.memberships.set(subject, topics)
+      const topics = this.memberships.getOrInsert(subject, new Set())
       if (kind === 'subscribed') add(topics, detail)
     }
   }

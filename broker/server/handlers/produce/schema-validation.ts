@@ -121,9 +121,7 @@ function groupIndexesBySchema(
     const payload = part === 'key' ? view.key() : view.value()
     if (payload !== null) {
       const schemaIdOrGuid = readSchemaIdOrGuid(view, part, payload)
-      const indexes = indexesBySchema.get(schemaIdOrGuid) ?? []
-      indexes.push(index)
-      indexesBySchema.set(schemaIdOrGuid, indexes)
+      indexesBySchema.getOrInsert(schemaIdOrGuid, []).push(index)
     }
     index += 1
   })

@@ -255,8 +255,7 @@ export function encodeLike(
   let { codec } = decoder
   const message = codec.messageNameOf?.(payload.bytes)
   if (message !== undefined) {
-    const codecs = messageCodecs.get(codec) ?? new Map<string, SchemaCodec>()
-    messageCodecs.set(codec, codecs)
+    const codecs = messageCodecs.getOrInsert(codec, new Map<string, SchemaCodec>())
     codec =
       codecs.get(message) ??
       openCodecOfKey(payload.key, decoder.schema, { message, anySchemas: decoder.anySchemas })

@@ -162,9 +162,9 @@ export class TargetTail {
       onRecord: (record, partition, producerId) => {
         if (findAuthor(producerId) === 'other') return
         const digest = digestRecord({ key: record.key(), value: record.value(), headers: record.headers() })
-        const candidates = this.#found.get(digest) ?? []
-        candidates.push({ partition, offset: record.offset, timestampMs: Number(record.timestampMs) })
-        this.#found.set(digest, candidates)
+        this.#found
+          .getOrInsert(digest, [])
+          .push({ partition, offset: record.offset, timestampMs: Number(record.timestampMs) })
       },
     })
     if (!isRead) throw refuse(`it cannot read them in ${topic}`)

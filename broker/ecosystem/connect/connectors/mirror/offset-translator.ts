@@ -37,8 +37,7 @@ export class OffsetTranslator {
   /** Pass the syncs in the order of their topic. */
   add(sync: OffsetSync): void {
     const { upstreamOffset, downstreamOffset } = sync
-    const runs = this.#runsByPartition.get(partitionKey(sync)) ?? []
-    this.#runsByPartition.set(partitionKey(sync), runs)
+    const runs = this.#runsByPartition.getOrInsert(partitionKey(sync), [])
     this.#runCount -= runs.length
     if (isOtherTopic(this.findRemoteTopicId(sync), sync.remoteTopicId)) runs.length = 0
     this.#remoteTopicIds.set(partitionKey(sync), sync.remoteTopicId)

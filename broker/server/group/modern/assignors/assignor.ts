@@ -102,9 +102,7 @@ export function subscribersByTopic(input: AssignorInput, memberIds: readonly str
   const subscriberIdsByTopic = new Map<Uuid, string[]>()
   for (const memberId of memberIds) {
     for (const topicId of input.members.get(memberId)?.topicIds ?? []) {
-      const subscribers = subscriberIdsByTopic.get(topicId)
-      if (subscribers === undefined) subscriberIdsByTopic.set(topicId, [memberId])
-      else subscribers.push(memberId)
+      subscriberIdsByTopic.getOrInsert(topicId, []).push(memberId)
     }
   }
   return new Map([...subscriberIdsByTopic].sort(([left], [right]) => comparePrimitives(left, right)))
