@@ -26,6 +26,12 @@ const EXECUTABLES: Partial<Record<NodeJS.Platform, string>> = {
 
 export const SANDBOX_FLAGS = process.getuid?.() === 0 ? ['--no-sandbox'] : []
 
+/**
+ * A test runs most functions only a few thousand times, and optimising those costs more CPU time than it saves. With these
+ * flags, V8 optimises only the hottest code.
+ */
+const V8_FLAGS = ['--invocation-count-for-maglev=8000', '--invocation-count-for-turbofan=40000']
+
 export interface LaunchOptions {
   /** The flags of `npm start`. */
   readonly flags: readonly string[]
@@ -61,7 +67,7 @@ export async function openLauncher(project: string): Promise<AppLauncher> {
   // `npm run package` builds this program.
   if (project === 'packaged') return openPackagedLauncher(PACKAGED_APP)
   const browser = await chromium.launch({
-    args: [...CHROMIUM_FLAGS],
+    args: [...CHROMIUM_FLAGS, `--js-flags=${V8_FLAGS.join(' ')} --min-semi-space-size=32`],
     // Users have scrollbars, and these take room.
     ignoreDefaultArgs: ['--hide-scrollbars'],
     ...(process.env['LOUPE_CHROMIUM'] ? { executablePath: process.env['LOUPE_CHROMIUM'] } : {}),
@@ -72,7 +78,7 @@ export async function openLauncher(project: string): Promise<AppLauncher> {
 async function launchHeadless(browser: Browser, { flags, onPageError }: LaunchOptions): Promise<RunningApp> {
   const appProcess = spawn(
     process.execPath,
-    [path.join(root, 'dist/main/headless.js'), '--headless', ...flags],
+    [...V8_FLAGS, path.join(root, 'dist/main/headless.js'), '--headless', ...flags],
     { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] }, // the app exits when this process closes the IPC channel
   )
   const whenExited = new Promise((resolve) => appProcess.once('exit', resolve))
