@@ -10,7 +10,7 @@ import { listChanges } from './test-runner/list-changes.ts'
 import { createSkippedJob, listFileChecks, listFileJobs, listStaticJobs } from './test-runner/test-jobs.ts'
 import { type Job, sortLongestFirst } from './test-runner/test-queue.ts'
 import { runTests } from './test-runner/test-run.ts'
-import { GATE_TIERS, listTestFiles, TEST_KINDS } from './test-runner/test-tiers.ts'
+import { listTestFiles, TEST_KINDS } from './test-runner/test-tiers.ts'
 
 const program = new Command('npm run check --')
   .option(
@@ -21,7 +21,7 @@ const program = new Command('npm run check --')
 const { since } = program.opts<{ since?: string }>()
 
 if (since === undefined) {
-  await runTests(sortLongestFirst([...GATE_TIERS.flatMap(listStaticJobs), ...listUnitJobs(() => true)]))
+  await runTests(sortLongestFirst([...listStaticJobs(), ...listUnitJobs(() => true)]))
 } else {
   const changes = listChanges(since, (message) => program.error(message))
   const files = changes.filter((file) => fs.existsSync(path.join(root, file)))

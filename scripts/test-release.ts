@@ -12,7 +12,7 @@ import {
   type ReleaseSuite,
 } from './test-runner/release-suites.ts'
 import { listRemovedPhrases } from './test-runner/removed-phrases.ts'
-import { type Job, sortLongestFirst } from './test-runner/test-queue.ts'
+import { type Job, selectShard } from './test-runner/test-queue.ts'
 import { runTests } from './test-runner/test-run.ts'
 import { listTestFiles, TEST_KINDS } from './test-runner/test-tiers.ts'
 import { listToolJobs } from './test-runner/tool-jobs.ts'
@@ -37,7 +37,7 @@ for (const [name] of suites) {
   process.stdout.write(change === undefined ? `${name}\n` : `${name}, because of ${change}\n`)
 }
 if (suites.length === 0) process.stdout.write(`No release suite guards what has changed since ${since}.\n`)
-else if (!list) await runTests(sortLongestFirst(listJobs(suites.map(([, suite]) => suite))))
+else if (!list) await runTests(selectShard(listJobs(suites.map(([, suite]) => suite))))
 
 /** Returns the needed suites, each with a changed file that it guards, or with removed words that its tests contain. */
 function findReasons(commit: string): Map<string, string> {

@@ -3,7 +3,7 @@
  * is `N passed, N failed`, followed by `, N skipped` if any tests were skipped.
  */
 import { listStaticJobs } from './test-runner/test-jobs.ts'
-import { type Job, sortLongestFirst } from './test-runner/test-queue.ts'
+import { type Job, selectShard } from './test-runner/test-queue.ts'
 import { runTests } from './test-runner/test-run.ts'
 import {
   ELECTRON_FILES,
@@ -22,7 +22,7 @@ if (tiers.length === 0 || tiers.length < args.length) {
   process.exit(2)
 }
 
-await runTests(sortLongestFirst(tiers.flatMap(listJobs)))
+await runTests(selectShard(tiers.flatMap(listJobs)))
 
 function listJobs(tier: GateTier): Job[] {
   const options = { label: tier }
@@ -32,7 +32,7 @@ function listJobs(tier: GateTier): Job[] {
   })
   return [
     ...fileJobs,
-    ...listStaticJobs(tier),
+    ...(tier === 'fast' ? listStaticJobs() : []),
     ...listToolJobs('electron', tier === 'slow' ? ELECTRON_FILES : [], options),
   ]
 }

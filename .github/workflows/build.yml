@@ -35,22 +35,14 @@ jobs:
       - run: npm run build
       - run: npx --no-install playwright install --with-deps chromium
       - run: npm test
-      - name: Run the slow tier, with its servers and Electron
-        if: runner.os == 'Linux'
-        env:
-          LOUPE_REQUIRE_TOOLS: '1'
-        run: |
-          sudo apt-get install -y xvfb
-          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-          node_modules/.bin/node node_modules/electron/install.js
-          eval "$(.ci/install gate)"
-          npm run test:slow
 
-  # A version and a run by hand get every suite. A pull request gets those that guard what it changes.
-  release-tests:
-    if: github.event_name != 'push' || github.ref_type == 'tag'
+  slow-tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
         with:
@@ -62,8 +54,40 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: npm run build
       - run: npx --no-install playwright install --with-deps chromium
-      - name: Run the release tier, with the installers
+      - name: Run a part of the slow tier, with its servers and Electron
         env:
+          LOUPE_REQUIRE_TOOLS: '1'
+          LOUPE_SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
+        run: |
+          sudo apt-get install -y xvfb
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+          node_modules/.bin/node node_modules/electron/install.js
+          eval "$(.ci/install gate)"
+          npm run test:slow
+
+  # A version and a run by hand get every suite. A pull request gets those that guard what it changes.
+  release-tests:
+    if: github.event_name != 'push' || github.ref_type == 'tag'
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
+          cache: npm
+      - uses: mamba-org/setup-micromamba@v2
+      - run: npm run build
+      - run: npx --no-install playwright install --with-deps chromium
+      - name: Run a part of the release tier, with the installers
+        env:
+          LOUPE_SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
           LOUPE_TEST_INSTALLERS: '1'
         run: |
           sudo apt-get install -y xvfb
@@ -73,7 +97,7 @@ jobs:
 
   installers:
     if: github.ref_type == 'tag'
-    needs: [test, release-tests]
+    needs: [test, slow-tests, release-tests]
     strategy:
       matrix:
         os: [ubuntu-24.04, macos-15, macos-15-intel, windows-2025]
@@ -145,7 +169,7 @@ jobs:
 
   archives:
     if: github.ref_type == 'tag'
-    needs: [test, release-tests]
+    needs: [test, slow-tests, release-tests]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:

@@ -14,7 +14,10 @@ interface BlockingStorage {
 
 module.enableCompileCache ??= () => ({ status: 0 })
 tls.getCACertificates ??= () => [...tls.rootCertificates]
-process.threadCpuUsage ??= () => ({ user: 1_000 * performance.eventLoopUtilization().active, system: 0 })
+if (!('threadCpuUsage' in process))
+  Object.assign(process, {
+    threadCpuUsage: () => ({ user: 1_000 * performance.eventLoopUtilization().active, system: 0 }),
+  })
 
 if (isMainThread && 'electron' in process.versions) {
   const storage: SafeStorage & BlockingStorage = module.createRequire(process.execPath)(

@@ -4,22 +4,17 @@ import { root } from '../steps.ts'
 import { type Command, type Environment, type JobRun, runJob, toResultPath } from './run-job.ts'
 import { computeCapSeconds, findKeptSeconds, type Job, packFiles } from './test-queue.ts'
 import { EMPTY_REPORT, readPlaywrightReport, readVitestReport, type TestReport } from './test-reports.ts'
-import type { GateTier } from './test-tiers.ts'
 
-/** The linter needs the types of all files, so it also reports type errors. */
-const LINT = ['oxlint', '--type-aware', '--type-check', '--deny-warnings'] as const
+const LINT = ['oxlint', '--type-aware', '--deny-warnings'] as const
 
 const STATIC_CHECKS: Readonly<Record<string, Command>> = {
   format: ['biome', 'check', '.'],
-  'lint and types': [...LINT, '.'],
-  'types by tsc': ['tsc', '-b'],
+  lint: [...LINT, '.'],
+  types: ['tsc', '-b'],
   'generated files': ['node', 'scripts/generate.ts', '--check'],
   'regular expressions': ['node', 'scripts/checks/check-patterns.ts'],
   'dead code': ['knip', '--cache'],
 }
-
-/** It compiles what the linter has compiled, and rarely finds anything. */
-const SLOW_CHECKS = ['types by tsc']
 
 /**
  * `usualSeconds` is expected of a file without a kept time. A batch of `batchSeconds` is long beside the start of its
@@ -44,14 +39,12 @@ const PACKAGE_STEP = 'package'
 /** An allowance, because most of this time is the download of electron-builder's tools. */
 const INSTALLERS_SECONDS = 600
 
-export function listStaticJobs(tier: GateTier): Job[] {
-  return Object.entries(STATIC_CHECKS)
-    .filter(([name]) => SLOW_CHECKS.includes(name) === (tier === 'slow'))
-    .map(([name, command]) => ({
-      name,
-      expectedSeconds: findKeptSeconds(name) ?? 1,
-      run: () => runStep(name, command, {}),
-    }))
+export function listStaticJobs(): Job[] {
+  return Object.entries(STATIC_CHECKS).map(([name, command]) => ({
+    name,
+    expectedSeconds: findKeptSeconds(name) ?? 1,
+    run: () => runStep(name, command, {}),
+  }))
 }
 
 /** Checks the format, lint and types of these files alone. */
@@ -66,7 +59,7 @@ export function listFileChecks(files: readonly string[]): Job[] {
   if (sources.length > 0)
     checks.unshift([
       'lint and types of the changes',
-      [...LINT, '--no-error-on-unmatched-pattern', ...sources],
+      [...LINT, '--type-check', '--no-error-on-unmatched-pattern', ...sources],
     ])
   return checks.map(([name, command]) => ({
     name,

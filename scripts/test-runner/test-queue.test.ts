@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { packFiles, runQueue, sortLongestFirst } from './test-queue.ts'
+import { packFiles, runQueue, selectShard, sortLongestFirst } from './test-queue.ts'
 import { EMPTY_REPORT } from './test-reports.ts'
 
 it('packs each file once, and gives a long file a batch of its own', () => {
@@ -39,3 +39,18 @@ it.each([
     expect(mostBusyCount).toBe(busyCount)
   },
 )
+
+it('gives each job to one shard, and each shard about the same time', () => {
+  const jobs = [1, 9, 4, 5, 8, 3].map((seconds) => ({
+    name: `${seconds}`,
+    expectedSeconds: seconds,
+    run: async () => EMPTY_REPORT,
+  }))
+  const shards = ['1/3', '2/3', '3/3'].map((shard) => selectShard(jobs, shard).map(({ name }) => name))
+  expect(shards).toEqual([
+    ['9', '1'],
+    ['8', '3'],
+    ['5', '4'],
+  ])
+  for (const shard of ['0/3', '4/3', '2']) expect(() => selectShard(jobs, shard)).toThrow(RangeError)
+})

@@ -77,6 +77,23 @@ export function sortLongestFirst(jobs: readonly Job[]): Job[] {
 }
 
 /**
+ * Returns the jobs of this machine, longest first. With the shard `2/3`, it is the second of three machines, which get
+ * about the same expected time. @throws RangeError for another text.
+ */
+export function selectShard(jobs: readonly Job[], shard = process.env['LOUPE_SHARD'] || '1/1'): Job[] {
+  const [position = 0, count = 0] = /^(\d{1,2})\/(\d{1,2})$/.exec(shard)?.slice(1).map(Number) ?? []
+  if (position < 1 || position > count)
+    throw new RangeError(`LOUPE_SHARD is ${shard}. Use a value such as 2/3.`)
+  const loads = Array.from({ length: count }, () => 0)
+  return sortLongestFirst(jobs).filter(({ expectedSeconds }) => {
+    const leastLoad = Math.min(...loads)
+    const index = loads.indexOf(leastLoad)
+    loads[index] = leastLoad + expectedSeconds
+    return index === position - 1
+  })
+}
+
+/**
  * Runs the jobs in their order. A failed job does not stop the others. Each core gets one job. A further job starts only if
  * the cores have time left, because a test that is slowed down also pays longer for the timers of its cluster and its page.
  */

@@ -12,10 +12,20 @@ const TIMES_FILE = path.join(RESULT_FOLDER, '..', 'test-times.json')
 
 export async function runTests(jobs: Iterable<Job>): Promise<void> {
   fs.rmSync(RESULT_FOLDER, { recursive: true, force: true })
-  const jobReports = await runQueue(jobs)
+  let jobMs = 0
+  const jobReports = await runQueue(
+    Iterator.from(jobs).map((job) => ({
+      ...job,
+      run: (slot: number) => {
+        const startedAtMs = performance.now()
+        return job.run(slot).finally(() => (jobMs += performance.now() - startedAtMs))
+      },
+    })),
+  )
   const reports = process.env['LOUPE_REQUIRE_TOOLS'] ? jobReports.map(failMissingTools) : jobReports
   keepTimes(reports)
-  process.stdout.write(`\nThe run took ${(performance.now() / 60_000).toFixed(1)} minutes.\n`)
+  const [runMinutes, jobMinutes] = [performance.now(), jobMs].map((ms) => (ms / 60_000).toFixed(1))
+  process.stdout.write(`\nThe run took ${runMinutes} minutes, and its jobs ${jobMinutes} minutes together.\n`)
   process.stdout.write(formatSummary(reports))
   process.exitCode = reports.some(({ failures }) => failures.length > 0) ? 1 : 0
 }
