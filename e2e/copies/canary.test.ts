@@ -24,7 +24,6 @@ import { MirrorSpec } from '#contract/kafka/mirror'
 import { openBackend } from '../../electron/cli/connection/backend.ts'
 import { ScratchClusters } from '../../electron/cli/mcp/scratch-clusters.ts'
 import { TOOLS } from '../../electron/cli/mcp/server.ts'
-import { inParallel } from '../../electron/runtime/in-parallel.ts'
 import {
   AUDIT,
   createSampleValues,
@@ -52,8 +51,6 @@ vi.setConfig({ testTimeout: 10 * WAIT_TIMEOUT_MS, hookTimeout: 4 * WAIT_TIMEOUT_
 /** `stored` is in the secret store, `plain` in the config of a worker, and `masked` in a record. Also in Base64. */
 const CANARY = /canary_[a-z]+_\w+|Y2FuYXJ5|NhbmFyeV|jYW5hcnl/gi
 const STORED_CANARY = /canary_stored_\w+/g
-
-const MAX_PARALLEL_COMMANDS = 3
 
 const fixture = createCommandFixture()
 const inFolder = (...names: string[]) => path.join(fixture.dataDirectory, ...names)
@@ -125,7 +122,7 @@ async function runCommands(
   connection: string,
 ) {
   const results: Record<string, string> = {}
-  await inParallel(commands, MAX_PARALLEL_COMMANDS, async ({ name, usage, flags }) => {
+  for (const { name, usage, flags } of commands) {
     const args =
       lines[name] ??
       [...usage.matchAll(/<(\w+)/g)].map(([, key = '']) => (key in values ? String(values[key]) : '1'))
@@ -133,9 +130,9 @@ async function runCommands(
       ...('connection' in flags ? ['-c', connection] : []),
       ...('yes' in flags ? ['--yes'] : []),
     ]
-    const { status, stdout, stderr } = await fixture.run([...name.split(' '), ...args, ...options], 'a line')
+    const { status, stdout, stderr } = await fixture.call([...name.split(' '), ...args, ...options], 'a line')
     results[name] = `${status === 0 ? '' : 'FAILED '}${stderr}${stdout}`
-  })
+  }
   return results
 }
 

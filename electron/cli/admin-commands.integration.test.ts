@@ -4,7 +4,7 @@ import type { App } from '../wiring/create-app.ts'
 
 const loupe = createCommandFixture()
 let app: App
-const run = (line: string, input?: string) => loupe.run(line.split(' '), input)
+const run = (line: string, input?: string) => loupe.call(line.split(' '), input)
 async function runJson(line: string, input?: string) {
   const { status, stdout, stderr } = await run(`${line} --format json`, input)
   expect(status, stderr).toBe(0)

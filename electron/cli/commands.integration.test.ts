@@ -20,7 +20,7 @@ const SCHEMA = '{"type":"record","name":"Order","fields":[{"name":"id","type":"l
 const loupe = createCommandFixture()
 let cluster: RunningCluster
 const run = (line: string, input?: string) =>
-  loupe.run(
+  loupe.call(
     [...line.split(' '), '-b', cluster.bootstrap, `--schema-registry=${cluster.schemaRegistry}`],
     input,
   )
@@ -126,7 +126,7 @@ describe('without the app', () => {
     ['consume orders --from 2026-02-30', 2, 'is not a time'],
     ['consume orders --max-messages 1', 2, 'Use --limit.'],
   ])('explains why "%s" prints nothing', async (line, status, text) => {
-    expect(await run(line)).toEqual({ status, stdout: '', stderr: expect.stringContaining(text) })
+    expect(await run(line)).toMatchObject({ status, stdout: '', stderr: expect.stringContaining(text) })
   })
 
   it('allows everything without an authorizer, and refuses ACLs that would match nothing', async () => {
@@ -226,7 +226,12 @@ it('checks a new import with only the registry and the new reference', async () 
       `syntax = "proto3"; ${imports.map((each) => `import "${each}.proto";`).join(' ')} ${body}`,
     )
   const read = (line: string) =>
-    loupe.run(['schemas', ...line.split(' '), `--schema-registry=${cluster.schemaRegistry}`, '--format=json'])
+    loupe.call([
+      'schemas',
+      ...line.split(' '),
+      `--schema-registry=${cluster.schemaRegistry}`,
+      '--format=json',
+    ])
   write('money', 'message Money {}')
   write('tax', 'message Tax {}')
   write('bill', 'message Bill { Money net = 1; }', 'money')

@@ -13,7 +13,7 @@ const EXAMPLE = /```yaml\r?\n(.*?)```/s.exec(GUIDE)?.[1] ?? ''
 
 const loupe = createCommandFixture()
 let cluster: ReturnType<typeof loupe.start>
-const run = (line: string, input?: string) => loupe.run(line.split(' '), input)
+const run = (line: string, input?: string) => loupe.call(line.split(' '), input)
 const resource = (kind: string, name: string, spec: object) =>
   `---\n${JSON.stringify({ apiVersion: kind === 'Schema' ? 'loupe/v1' : 'kafka.strimzi.io/v1beta2', kind, metadata: { name }, spec })}\n`
 
@@ -162,7 +162,7 @@ it('saves a connection with the login of a secured Connect cluster', async () =>
   const { clientProperties, connect } = JSON.parse(cluster.output.stdout)
   const password = /password="(.*?)"/.exec(fs.readFileSync(clientProperties, 'utf8'))?.[1]
   Object.assign(loupe.env, { LOUPE_CONNECT_USERNAME: 'admin', LOUPE_CONNECT_PASSWORD: password })
-  await loupe.run([
+  await loupe.call([
     'connections',
     'add',
     'ci',

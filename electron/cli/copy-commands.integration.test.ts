@@ -10,7 +10,7 @@ import { createTestClient, readPartitions } from '../testing/copy-fixture.ts'
 const loupe = createCommandFixture()
 let cluster: RunningCluster
 const argsOf = (line: string) => [...line.split(' '), '-b', cluster.bootstrap, '--format', 'json']
-const run = (line: string) => loupe.run(argsOf(line))
+const run = (line: string) => loupe.call(argsOf(line))
 const fileOf = (name: string) => path.join(loupe.dataDirectory, name)
 const resumeIdOf = (stderr: string) => /--resume (\S+)/.exec(stderr)?.[1]
 
@@ -63,8 +63,8 @@ it('imports, copies and exports, and resumes after a bad line and after a kill',
 
 it('prints look-alike records differently, imports them exactly, and counts formulas in CSV', async () => {
   const input = '42|=1+2\n"c-1"|-5\nc-1| {"a": 1}\n@k|null\n@k|\n'
-  await loupe.run(argsOf('topics create texts --partitions 1 --yes'))
-  await loupe.run(argsOf('produce texts -K | --tombstones -H n=null --yes'), input)
+  await loupe.call(argsOf('topics create texts --partitions 1 --yes'))
+  await loupe.call(argsOf('produce texts -K | --tombstones -H n=null --yes'), input)
   const { stdout } = await run('consume texts')
   const records: unknown[] = stdout
     .trim()
@@ -78,7 +78,7 @@ it('prints look-alike records differently, imports them exactly, and counts form
     { value: null },
   ])
   expect(records[4]).not.toHaveProperty('valueText')
-  expect(await loupe.run(argsOf('import - texts.back --yes'), stdout)).toMatchObject({ status: 0 })
+  expect(await loupe.call(argsOf('import - texts.back --yes'), stdout)).toMatchObject({ status: 0 })
   expect(fs.readdirSync(fileOf('copies/files'))).toEqual([])
   const client = createTestClient(cluster.bootstrap)
   expect(await readPartitions(client, 'texts.back')).toEqual(await readPartitions(client, 'texts'))

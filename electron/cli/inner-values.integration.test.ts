@@ -5,7 +5,6 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { RunningCluster } from '#broker/launch'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { createCommandFixture } from '../testing/command-fixture.ts'
 import { readPartitions } from '../testing/copy-fixture.ts'
 import {
   anyField,
@@ -22,7 +21,6 @@ import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../testing/sql-fi
 
 const UUID = '7c9e6679-7425-40de-944b-e07fc1f90ae7'
 const SECRETS = '{"password":"made-up-1","city":"Zürich"}'
-const loupe = createCommandFixture()
 let cluster: RunningCluster
 let app: SqlFixture
 
@@ -59,8 +57,7 @@ async function fill(topic: string, payloads: readonly Buffer[], schema = ENVELOP
   )
 }
 
-const run = (...words: string[]) =>
-  loupe.run([...words, '-b', cluster.bootstrap, '--schema-registry', cluster.schemaRegistry ?? ''])
+const run = (...words: string[]) => app.command(words)
 const find = async (topic: string, filter: string) =>
   (await run('consume', topic, '--filter', filter, '--print', '%o')).stdout
 const readPayloads = async (topic: string) =>
@@ -92,7 +89,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await app.close()
   await cluster.stop()
-  loupe.remove()
 })
 
 it.each([
@@ -152,7 +148,7 @@ it('writes the rows of events whose Any has several types', async () => {
 })
 
 it('imports an export to the same bytes, and encodes its edits', async () => {
-  const file = path.join(loupe.dataDirectory, 'events.ndjson')
+  const file = path.join(app.dataDirectory, 'events.ndjson')
   expect(await run('export-records', 'events', file)).toMatchObject({ status: 0 })
   fs.writeFileSync(
     file,

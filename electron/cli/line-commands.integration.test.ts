@@ -19,7 +19,7 @@ const REDIRECTS_FOLDERS = skipUnless(process.platform !== 'win32', 'Windows cann
 const loupe = createCommandFixture()
 let cluster: RunningCluster
 const toArguments = (line: string) => [...line.split(' '), '-b', cluster.bootstrap]
-const run = (line: string, input?: string) => loupe.run(toArguments(line), input)
+const run = (line: string, input?: string) => loupe.call(toArguments(line), input)
 const read = async (line: string) => (await run(`consume ${line}`)).stdout.split('\n').slice(0, -1)
 
 beforeAll(async () => {

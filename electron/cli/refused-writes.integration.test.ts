@@ -25,7 +25,7 @@ afterAll(async () => {
 })
 
 const run = (line: string, input = '') =>
-  loupe.run(
+  loupe.call(
     [...line.split(' '), '-b', cluster.bootstrap, '--schema-registry', cluster.schemaRegistry ?? '', '--yes'],
     input,
   )
@@ -59,7 +59,7 @@ it('joins indented objects, and refuses a list, a printed record and a line that
   expect((await readValues('orders')).map((text) => JSON.parse(text ?? ''))).toEqual(
     objects.map((text) => JSON.parse(text)),
   )
-  const printed = await loupe.run(['consume', 'orders', '--format', 'json', '-b', cluster.bootstrap])
+  const printed = await loupe.call(['consume', 'orders', '--format', 'json', '-b', cluster.bootstrap])
   expect(await run('produce orders', printed.stdout)).toMatchObject(refusedWith('--value-format text'))
   expect(await run('produce orders', '[\n  1\n]\n')).toMatchObject(refusedWith('--value-format text'))
   expect(await run('produce orders', '{"id":4}\n{"id":5,}\n')).toMatchObject(
@@ -173,7 +173,7 @@ it('imports although some coordinators are on a dead broker', async () => {
   const pair = await startTestCluster({ brokers: 2, configs })
   onTestFinished(() => pair.stop())
   save('one.txt', 'a\n')
-  const importTo = (topic: string) => loupe.run(['import', 'one.txt', topic, '-b', pair.bootstrap, '--yes'])
+  const importTo = (topic: string) => loupe.call(['import', 'one.txt', topic, '-b', pair.bootstrap, '--yes'])
   expect(await importTo('before')).toMatchObject({ status: 0 })
   await pair.supervisor.act(2, 'stop')
   const watcher = createTestClient(pair.bootstrap)

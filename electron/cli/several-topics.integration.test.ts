@@ -1,5 +1,5 @@
 /** `loupe consume` with several topics and with a pattern. */
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { KafkaClient } from '#broker/client'
 import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
@@ -13,7 +13,7 @@ const loupe = createCommandFixture()
 let cluster: RunningCluster
 let client: KafkaClient
 const toArguments = (line: string) => ['consume', ...line.split(' '), '-b', cluster.bootstrap]
-const consume = (line: string) => loupe.run(toArguments(line))
+const consume = (line: string) => loupe.call(toArguments(line))
 
 /** Each value is a number, which is also its time. */
 async function write(topic: string, values: readonly number[], partitionCount = 2) {
@@ -62,10 +62,23 @@ it('merges by time, names the topic in each record, and names one that it cannot
   expect(csv.stdout).toMatch(/^topic,partition,.*\r\napp\.a,0,0,/)
 })
 
-it('goes on beside a topic that it may see but not read, and says so once', async () => {
+it('fails a search that could decode no record, but not a plain read of the same records', async () => {
+  await write('numbers', [1, 2])
+  const [search, plain] = await Promise.all([
+    consume('numbers --value-format float64 --filter total>1'),
+    consume('numbers --value-format float64'),
+  ])
+  expect(search).toMatchObject({ status: 1, stderr: expect.stringContaining('could not be decoded') })
+  expect(plain.status).toBe(0)
+})
+
+it.concurrent('goes on beside a topic that it may see but not read, and says so once', async ({
+  expect,
+  onTestFinished,
+}) => {
   await Promise.all([write('team.own', [1]), write('team.secret', [2], 1)])
   const acl = 'acls add --principal User:ANONYMOUS --operation Describe --topic team.secret --yes -b'
-  await loupe.run([...acl.split(' '), cluster.bootstrap])
+  await loupe.call([...acl.split(' '), cluster.bootstrap])
   const line = 'team.own team.secret --print %s, --follow --limit 2'
   const runs = [line, `${line} --group team --yes`].map((each) => loupe.start(toArguments(each)))
   for (const { child } of runs) onTestFinished(() => void child.kill())
@@ -80,11 +93,14 @@ it('goes on beside a topic that it may see but not read, and says so once', asyn
     expect(output.stdout).toBe('1,3,')
     expect(output.stderr.match(/team\.secret: Partition 0 was not read/g)).toHaveLength(1)
   }
-  expect((await consume('team.own --print %s, --group team --yes')).stdout).toBe('')
-  expect((await consume('team.secret --follow --group team --yes')).status).toBe(1)
+  expect((await loupe.run(toArguments('team.own --print %s, --group team --yes'))).stdout).toBe('')
+  expect((await loupe.run(toArguments('team.secret --follow --group team --yes'))).status).toBe(1)
 })
 
-it('reads a topic of a pattern that was deleted while the tail started again, and is then created again', async () => {
+it.concurrent('reads a topic of a pattern that was deleted while the tail started again, and is then created again', async ({
+  expect,
+  onTestFinished,
+}) => {
   await write('back.a', [1])
   const { child, output } = loupe.start(toArguments('--topic-pattern back.* --follow --print %s,'))
   onTestFinished(() => void child.kill())
@@ -97,19 +113,9 @@ it('reads a topic of a pattern that was deleted while the tail started again, an
   await expect.poll(() => output.stderr, POLL).toContain('back.a was deleted and created again')
 })
 
-it('fails a search that could decode no record, but not a plain read of the same records', async () => {
-  await write('numbers', [1, 2])
-  const [search, plain] = await Promise.all([
-    consume('numbers --value-format float64 --filter total>1'),
-    consume('numbers --value-format float64'),
-  ])
-  expect(search).toMatchObject({ status: 1, stderr: expect.stringContaining('could not be decoded') })
-  expect(plain.status).toBe(0)
-})
-
-it.for(['--from latest', '--group followers --yes'])(
+it.concurrent.for(['--from latest', '--group followers --yes'])(
   'takes up the new topics of a pattern with %s',
-  async (flags) => {
+  async (flags, { expect, onTestFinished }) => {
     const prefix = flags.includes('group') ? 'joined' : 'plain'
     const { child, output } = loupe.start(
       toArguments(`--topic-pattern ${prefix}.* --follow --print %t=%s, ${flags}`),

@@ -8,6 +8,7 @@ import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
 import { createApp } from '../wiring/create-app.ts'
 import { commandScript } from './command-script.ts'
+import { runInProcess } from './run-in-process.ts'
 
 export interface CommandResult {
   readonly status: number | null
@@ -36,10 +37,16 @@ export function createCommandFixture(script = commandScript('loupe')) {
     env,
     script,
     start,
+    /** Runs the command in a process of its own. */
     run: (args: readonly string[], input: string | Buffer = '') => {
       const { child, result } = start(args)
       child.stdin.end(input)
       return result
+    },
+    /** Runs the command in the test's process, which is several times faster than `run`. With `startApp`, it also shares the app's threads. */
+    call: async (args: readonly string[], input: string | Buffer = '') => {
+      const { exitCode: status, ...output } = await runInProcess(args, { input, cwd: dataDirectory, env })
+      return { status, ...output }
     },
     /** Starts the services of the app, without its local cluster. */
     startApp: async (logger = silentLogger, sampleIntervalMs?: number) => {

@@ -17,6 +17,7 @@ import type { SqlOptions } from '../services/sql/sql-service.ts'
 import { createApp } from '../wiring/create-app.ts'
 import { addTopic } from './changes-fixture.ts'
 import { PLAINTEXT_SETTINGS } from './connections-fixture.ts'
+import { runInProcess } from './run-in-process.ts'
 
 export const CALL_CONTEXT = { signal: new AbortController().signal }
 
@@ -78,9 +79,18 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
         }),
       ),
     )
+  let whenEndpointOpen: Promise<unknown> | undefined
+  const openCommandEndpoint = () => (whenEndpointOpen ??= app.openCommandEndpoint())
   return {
     services,
-    openCommandEndpoint: () => app.openCommandEndpoint(),
+    openCommandEndpoint,
+    /** Runs the command on this connection, in the test's process and with the threads of this app. */
+    command: async (args: readonly string[], input: string | Buffer = '') => {
+      await openCommandEndpoint()
+      const surroundings = { input, cwd: dataDirectory, env: { LOUPE_HOME: dataDirectory } }
+      const { exitCode: status, ...output } = await runInProcess(['-c', 'Shop', ...args], surroundings)
+      return { status, ...output }
+    },
     dataDirectory,
     connectionId,
     saveConnection,
