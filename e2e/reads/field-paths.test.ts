@@ -3,11 +3,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { RunningCluster } from '#broker/package-types'
 import { RecordView } from '#broker/protocol/record'
 import '../../electron/wiring/attach-services.ts' // Vitest needs longer to load it than a test may take
 import { Masker } from '#broker/data/masking/masker'
-import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { RecordPreview, WholeRecord } from '#contract/kafka/messages'
 import { readFieldCell } from '#logic/records/cells'
 import type { Backend } from '../../electron/cli/call.ts'
@@ -16,19 +14,16 @@ import { RECORD_TOOLS } from '../../electron/cli/mcp/record-tools.ts'
 import { ScratchClusters } from '../../electron/cli/mcp/scratch-clusters.ts'
 import { parseFilters } from '../../electron/cli/records/read-records.ts'
 import { maskRow } from '../../electron/engines/read/rows/mask-records.ts'
-import { startCluster } from '../../electron/library.ts'
 import { toChangeEvent } from '../../electron/testing/company/change-events.ts'
 import { drawFacts } from '../../electron/testing/company/facts.ts'
 import { registerSchema } from '../../electron/testing/company/service-calls.ts'
-import { loadRealData, readRealData } from '../../electron/testing/real-data/real-data.ts'
-import { runInProcess } from '../../electron/testing/run-in-process.ts'
+import { readRealData } from '../../electron/testing/real-data/real-data.ts'
+import { openRealSite } from '../../electron/testing/real-data/real-site.ts'
 import { DEFAULT_SCAN_INPUT } from '../../electron/testing/scan-fixture.ts'
-import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
+import { CALL_CONTEXT } from '../../electron/testing/sql-fixture.ts'
 
-const folder = createTemporaryFolder()
-let cluster: RunningCluster
-/** It reads only the fields that a statement names, as it does in a large topic. */
-let app: SqlFixture
+/** The app reads only the fields that a statement names, as it does in a large topic. */
+const { cluster, app, close } = await openRealSite({ limits: { partialReadOffsets: 0 } })
 let backend: Backend
 
 const VEHICLE = `syntax = "proto2";
@@ -36,15 +31,12 @@ const VEHICLE = `syntax = "proto2";
     optional Trip trip = 1; optional Status current_status = 4 [default = IN_TRANSIT_TO]; }`
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, schemaRegistry: true })
-  app = await openSqlFixture(cluster, { limits: { partialReadOffsets: 0 } })
   await app.openCommandEndpoint()
   backend = await openBackend(app.dataDirectory, 'read')
   await app.services.settings.update(
     { maskingRules: { fields: ['iban'], patterns: [] }, assistantAccess: { [app.connectionId]: 'read' } },
     CALL_CONTEXT,
   )
-  await loadRealData(app.client, cluster.schemaRegistry ?? '')
   const id = await registerSchema(cluster.schemaRegistry ?? '', 'vehicles-value', {
     schema: VEHICLE,
     schemaType: 'PROTOBUF',
@@ -66,8 +58,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await backend.close()
-  await app.close()
-  await cluster.stop()
+  await close()
 })
 
 const placesOf = (rows: readonly { partition: number; offset: number | string }[]) =>
@@ -118,16 +109,7 @@ async function trace(value: string, topics: string[]) {
   return records
 }
 
-const loupe = (line: string) =>
-  runInProcess([
-    ...line.split(' '),
-    '-b',
-    cluster.bootstrap,
-    '--schema-registry',
-    cluster.schemaRegistry ?? '',
-    '--data-dir',
-    folder,
-  ])
+const loupe = (line: string) => app.command(line.split(' '))
 
 // In SQL, a list stays a list, and a union has a column for each branch.
 const PATHS = [
@@ -191,11 +173,9 @@ describe.each(PATHS)('in %s, the path %s', (topic, field, ...[lacksSql]) => {
     for (const row of await search(topic, condition))
       expect(readFieldCell(maskRow(row, masker, new RecordView()).value, names).text).not.toBe(value)
     const target = `${topic}.${field}.masked`
-    const { exitCode, stderr } = await loupe(
-      `copy ${topic} ${target} --mask ${field} --no-transactions --yes`,
-    )
-    expect({ exitCode, stderr }).toEqual({
-      exitCode: 0,
+    const { status, stderr } = await loupe(`copy ${topic} ${target} --mask ${field} --no-transactions --yes`)
+    expect({ status, stderr }).toEqual({
+      status: 0,
       stderr: expect.not.stringContaining('changes nothing'),
     })
     expect(await search(target)).toHaveLength((await search(topic)).length)
@@ -249,8 +229,10 @@ it('masks both rows of a change event, with values that its schema accepts', asy
 })
 
 it('sets a field of a change event where it is, and adds a new one to the payload', async () => {
-  await loupe(`export-records customers ${folder}/set.ndjson --set city=Oslo --set origin=test --remove name`)
-  const { value } = JSON.parse(fs.readFileSync(path.join(folder, 'set.ndjson'), 'utf8').split('\n')[0] ?? '')
+  await loupe('export-records customers set.ndjson --set city=Oslo --set origin=test --remove name')
+  const { value } = JSON.parse(
+    fs.readFileSync(path.join(app.dataDirectory, 'set.ndjson'), 'utf8').split('\n')[0] ?? '',
+  )
   expect(Object.keys(value)).toEqual(['schema', 'payload'])
   expect(value.payload).toMatchObject({ origin: 'test', after: { city: 'Oslo' }, source: { name: 'crm-db' } })
   expect(Object.keys({ ...value.payload, ...value.payload.after })).not.toContain('name')
@@ -260,10 +242,10 @@ it('gives a copy within one registry its subject, and leaves a subject that exis
   const listVersions = async (subject: string) =>
     (await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions`)).json()
   expect(await loupe('copy cdc.avro cdc.twin --yes')).toMatchObject({
-    exitCode: 0,
+    status: 0,
     stderr: expect.stringContaining('cdc.twin-value'),
   })
-  expect(await loupe('copy events.avro cdc.twin --yes')).toMatchObject({ exitCode: 0 })
+  expect(await loupe('copy events.avro cdc.twin --yes')).toMatchObject({ status: 0 })
   expect(await listVersions('cdc.twin-value')).toEqual([1])
 })
 

@@ -8,6 +8,7 @@ import path from 'node:path'
 import kafkajs from 'kafkajs'
 import { afterAll, assert, beforeAll, expect, it } from 'vitest'
 import { type Random, SeededRandom } from '#broker/base/random'
+import type { KafkaClient } from '#broker/client'
 import { listSeeds } from '#broker/testing/case-counts'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
@@ -27,6 +28,7 @@ import { READ_TOOLS } from '../../electron/cli/mcp/read-tools.ts'
 import { RECORD_TOOLS } from '../../electron/cli/mcp/record-tools.ts'
 import { ScratchClusters } from '../../electron/cli/mcp/scratch-clusters.ts'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
+import { createTestClient } from '../../electron/testing/copy-fixture.ts'
 import {
   AMOUNTS,
   createOddTopic,
@@ -41,8 +43,9 @@ const ZONES = ['UTC', 'Europe/Berlin', 'America/New_York', 'Asia/Kathmandu']
 const QUESTION_COUNT = 3
 const { signal } = new AbortController()
 const resources = new AsyncDisposableStack()
-const tally = { answerCount: 0, markedCount: 0 }
 let kafka: kafkajs.Kafka
+/** It commits offsets, because KafkaJS takes five seconds for that. */
+let owner: KafkaClient
 let registryUrl: string
 let backend: Backend
 let connectionId: ConnectionId
@@ -62,6 +65,7 @@ beforeAll(async () => {
     logLevel: kafkajs.logLevel.NOTHING,
     retry: { initialRetryTime: 20, retries: 10 },
   })
+  owner = resources.adopt(createTestClient(cluster.bootstrap), (each) => each.close())
   registryUrl = cluster.schemaRegistry ?? ''
   const fixture = resources.adopt(createCommandFixture(), (each) => each.remove())
   dataDirectory = fixture.dataDirectory
@@ -86,10 +90,7 @@ beforeAll(async () => {
   await app.services.settings.update({ assistantAccess: { [connectionId]: 'read' } }, { signal })
 }, scaleTimeout(60_000))
 
-afterAll(async () => {
-  process.stdout.write(`${tally.markedCount} of ${tally.answerCount} figures were bounds.\n`)
-  await resources.disposeAsync()
-})
+afterAll(() => resources.disposeAsync())
 
 /** A time as the table shows it, which is the first of a repeated hour, and as an instant for a tool without a zone. */
 function showTime(drawnMs: number, timeZone: string) {
@@ -266,8 +267,6 @@ const toIds = (records: readonly Place[]) =>
   records.map(({ partition, offset }) => `${partition}@${offset}`).sort()
 
 function expectFigure(figure: Figure | undefined, truth: number, label: string): void {
-  tally.answerCount += 1
-  tally.markedCount += Number(figure?.kind !== 'exact')
   if (figure?.kind === 'atMost') expect(figure.roughValue, label).toBeGreaterThanOrEqual(truth)
   else expect(figure, label).toMatchObject({ kind: 'exact', value: truth })
 }
@@ -285,10 +284,10 @@ async function checkGroup(
   const committed = partitions.map(({ endOffset }) =>
     Math.max(0, (endOffset ?? 0) - random.below(random.below(2) === 0 ? 3 : 60)),
   )
-  const admin = kafka.admin()
-  await admin.connect()
-  const offsets = committed.map((offset, partition) => ({ partition, offset: String(offset) }))
-  await admin.setOffsets({ groupId, topic, partitions: offsets }).finally(() => admin.disconnect())
+  await owner.admin.alterGroupOffsets(
+    groupId,
+    committed.map((offset, partition) => ({ topic, partition, offset })),
+  )
   const countBetween = (partition: number, from: number, to: number) =>
     truth.filter((record) => record.partition === partition && record.offset >= from && record.offset < to)
       .length
@@ -444,12 +443,12 @@ it('reports a time in an unknown form in the command, an export and a reset', ()
 it('explains a lag after an open transaction was aborted, and an offset beyond the end', () =>
   withKafka(async (admin) => {
     const [topic, groupId] = ['undecided', 'undecided']
-    const commit = (offset: string) =>
-      admin.setOffsets({ groupId, topic, partitions: [{ partition: 0, offset }] })
+    const commit = (offset: number) =>
+      owner.admin.alterGroupOffsets(groupId, [{ topic, partition: 0, offset }])
     const readPartition = async () =>
       (await backend.client.groups.get({ connectionId, groupId })).partitions[0]
     await admin.createTopics({ topics: [{ topic }] })
-    await commit('0')
+    await commit(0)
     const producer = kafka.producer({ transactionalId: topic, idempotent: true, maxInFlightRequests: 1 })
     await producer.connect()
     const transaction = await producer.transaction()
@@ -464,6 +463,6 @@ it('explains a lag after an open transaction was aborted, and an offset beyond t
     expect(await tool.run(tool.input.parse({ connection: connectionId, topic }), context)).toMatchObject({
       groups: [{ groupId, lagRecords: 3, lagAccuracy: 'exact' }],
     })
-    await commit('50')
+    await commit(50)
     expect((await loupe('groups', 'describe', groupId)).stderr).toContain('beyond the end of the log')
   }))

@@ -261,7 +261,7 @@ describe('with a partition that has no leader', () => {
     await vi.waitUntil(hasNoLeader, { timeout: WAIT_TIMEOUT_MS })
   })
   // An audit waits for a leader, because it follows the faults of a survival run.
-  it.each(names.filter((name) => name !== 'audit'))('%s says so', async (reader) => {
+  it.concurrent.for(names.filter((name) => name !== 'audit'))('%s says so', async (reader, { expect }) => {
     const { count, said } = await ask(reader, 'offline')
     expect(said).toMatch(/no leader|LEADER_NOT_AVAILABLE/)
     expect([null, RECORD_COUNT / 2]).toContain(count)
