@@ -27,17 +27,21 @@ interface Advances {
   readonly movedAtMs: number
 }
 
+/** What is remembered of one group. The first two fields are missing until a snapshot has contained the group. */
+interface GroupMemory {
+  progress?: GroupProgress
+  latest?: { readonly group: GroupSample; readonly circumstances: Circumstances }
+  /** Null unless the group could be one whose consumers assign partitions themselves. */
+  advances: Advances | null
+  /** Null while the group has no members. 0 if it had some in the first snapshot. */
+  joinedAtMs: number | null
+  resetOffsets?: ReadonlyMap<string, number>
+  /** True if the coordinator has not answered since the group's last snapshot. */
+  isUnread: boolean
+}
+
 export class CommitTracker implements SnapshotMemory {
-  readonly #progressByGroup = new BoundedCache<string, GroupProgress>(MAX_SAMPLED_GROUPS)
-  readonly #latestByGroup = new BoundedCache<string, readonly [GroupSample, Circumstances]>(
-    MAX_SAMPLED_GROUPS,
-  )
-  readonly #advancesByGroup = new BoundedCache<string, Advances>(MAX_SAMPLED_GROUPS)
-  /** Null while a group has no members. 0 if it had some in the first snapshot. */
-  readonly #joinedAtMsByGroup = new BoundedCache<string, number | null>(MAX_SAMPLED_GROUPS)
-  readonly #resetOffsetsByGroup = new BoundedCache<string, ReadonlyMap<string, number>>(MAX_SAMPLED_GROUPS)
-  /** The groups whose coordinator has not answered since their last snapshot. */
-  readonly #unreadGroupIds = new BoundedCache<string, true>(MAX_SAMPLED_GROUPS)
+  readonly #groups = new BoundedCache<string, GroupMemory>(MAX_SAMPLED_GROUPS)
   /** The last time at which Loupe or the cluster was away. */
   #awayAtMs = Number.NEGATIVE_INFINITY
   #hasSnapshot = false
@@ -48,55 +52,28 @@ export class CommitTracker implements SnapshotMemory {
   }
 
   listTopics(groupId: string): string[] {
-    return [...(this.#progressByGroup.get(groupId)?.topics ?? [])]
+    return [...(this.#groups.get(groupId)?.progress?.topics ?? [])]
   }
 
   hasMoved(groupId: string, key: string, offset: number | null): boolean {
-    const last = this.#progressByGroup.get(groupId)?.partitions.get(key)
+    const last = this.#groups.get(groupId)?.progress?.partitions.get(key)
     return last !== undefined && last.offset !== offset
   }
 
   /** Call it before Loupe sets offsets. In a group without members, a reset looks like the commit of a consumer. */
   expectReset(groupId: string, changes: readonly (TopicPartition & { readonly offset: unknown })[]): void {
-    this.#resetOffsetsByGroup.set(
-      groupId,
-      new Map(changes.map((row) => [partitionKey(row), Number(row.offset)])),
+    this.#remember(groupId).resetOffsets = new Map(
+      changes.map((row) => [partitionKey(row), Number(row.offset)]),
     )
   }
 
   /** Takes each snapshot of one cluster, and returns it with `progress`, `isSimpleGroup` and `joinedAtMs` set. */
   track(snapshot: OffsetsSnapshot): OffsetsSnapshot {
-    const groups = snapshot.groups.map((group) => {
-      const joinedAtMs =
-        group.members.length === 0
-          ? null
-          : (this.#joinedAtMsByGroup.get(group.groupId) ?? (this.#hasSnapshot ? snapshot.timeMs : 0))
-      this.#joinedAtMsByGroup.set(group.groupId, joinedAtMs)
-      const last = this.#progressByGroup.get(group.groupId)
-      const mayRestart = snapshot.timeMs - (last?.departures[0]?.leftAtMs ?? -Infinity) < MAX_RESTART_MS
-      const isSimpleGroup = this.#countAdvances(group, snapshot) >= MIN_ADVANCE_COUNT && !mayRestart
-      const resetOffsets = this.#resetOffsetsByGroup.get(group.groupId)
-      const wasAway = this.#unreadGroupIds.has(group.groupId) || this.#awayAtMs > (last?.timeMs ?? 0)
-      this.#unreadGroupIds.delete(group.groupId)
-      const commitsWithoutMembers = isSimpleGroup || group.isSimpleGroup === true
-      const { timeMs, endOffsets, stableOffsets = new Map() } = snapshot
-      const circumstances = { timeMs, endOffsets, stableOffsets, resetOffsets, commitsWithoutMembers }
-      const progress = trackProgress(last, group, { ...circumstances, wasAway })
-      this.#progressByGroup.set(group.groupId, progress)
-      const tracked = {
-        ...group,
-        progress,
-        ...(isSimpleGroup && { isSimpleGroup }),
-        ...(joinedAtMs ? { joinedAtMs } : {}),
-      }
-      this.#latestByGroup.set(group.groupId, [tracked, circumstances])
-      return tracked
-    })
-    if (snapshot.isIncomplete) {
-      const readIds = new Set(groups.map(({ groupId }) => groupId))
-      for (const groupId of this.#progressByGroup.keys())
-        if (!readIds.has(groupId)) this.#unreadGroupIds.set(groupId, true)
-    }
+    const readIds = new Set(snapshot.groups.map(({ groupId }) => groupId))
+    const groups = snapshot.groups.map((group) => this.#trackGroup(group, snapshot))
+    if (snapshot.isIncomplete)
+      for (const [groupId, memory] of this.#groups)
+        if (memory.progress !== undefined && !readIds.has(groupId)) memory.isUnread = true
     this.#hasSnapshot = true
     return { ...snapshot, groups }
   }
@@ -109,36 +86,84 @@ export class CommitTracker implements SnapshotMemory {
     groupId: string,
     { replay, stepCount }: { readonly replay: readonly OffsetsSnapshot[]; readonly stepCount: number | null },
   ): void {
-    const [group, circumstances] = this.#latestByGroup.get(groupId) ?? []
-    if (group?.progress === undefined || circumstances === undefined) return
-    const { watchedSinceMs } = group.progress
+    const memory = this.#groups.get(groupId)
+    if (memory?.latest === undefined || memory.progress === undefined) return
+    const { group, circumstances } = memory.latest
+    const watched = memory.progress
+    const { watchedSinceMs } = watched
     let past: GroupProgress | undefined
     if ((replay[0]?.timeMs ?? Infinity) < watchedSinceMs)
       for (const { groups, ...snapshot } of replay)
         past = groups[0] && trackProgress(past, groups[0], { ...circumstances, ...snapshot, watchedSinceMs })
     const progress =
-      past === undefined ? group.progress : trackProgress(past, group, { ...circumstances, watchedSinceMs })
+      past === undefined ? watched : trackProgress(past, group, { ...circumstances, watchedSinceMs })
     // What Loupe has proven by watching stays proven, even if the log shows less.
-    const evidence = new Map([...progress.evidence, ...group.progress.evidence])
-    group.progress = { ...progress, evidence, stepCount: progress.stepCount ?? stepCount }
-    this.#progressByGroup.set(groupId, group.progress)
+    const evidence = new Map([...progress.evidence, ...watched.evidence])
+    memory.progress = { ...progress, evidence, stepCount: progress.stepCount ?? stepCount }
+    group.progress = memory.progress
   }
 
-  #countAdvances(group: GroupSample, { endOffsets, timeMs }: OffsetsSnapshot): number {
-    if (group.members.length > 0 || group.isShareGroup || group.isSimpleGroup) {
-      this.#advancesByGroup.delete(group.groupId)
-      return 0
+  #trackGroup(group: GroupSample, snapshot: OffsetsSnapshot): GroupSample {
+    const { timeMs, endOffsets, stableOffsets = new Map() } = snapshot
+    const memory = this.#remember(group.groupId)
+    const { progress: last, resetOffsets } = memory
+
+    const joinedAtMs =
+      group.members.length === 0 ? null : (memory.joinedAtMs ?? (this.#hasSnapshot ? timeMs : 0))
+    const advances = trackAdvances(memory.advances, group, snapshot)
+    const mayRestart = timeMs - (last?.departures[0]?.leftAtMs ?? -Infinity) < MAX_RESTART_MS
+    const isSimpleGroup = countRecentAdvances(advances, timeMs) >= MIN_ADVANCE_COUNT && !mayRestart
+
+    const commitsWithoutMembers = isSimpleGroup || group.isSimpleGroup === true
+    const circumstances = { timeMs, endOffsets, stableOffsets, resetOffsets, commitsWithoutMembers }
+    const wasAway = memory.isUnread || this.#awayAtMs > (last?.timeMs ?? 0)
+    const progress = trackProgress(last, group, { ...circumstances, wasAway })
+
+    const tracked = {
+      ...group,
+      progress,
+      ...(isSimpleGroup && { isSimpleGroup }),
+      ...(joinedAtMs ? { joinedAtMs } : {}),
     }
-    const offsetSum = group.partitions.reduce(
-      (sum, row) =>
-        row.lagRecords === null ? sum : sum + (endOffsets.get(partitionKey(row)) ?? 0) - row.lagRecords,
-      0,
-    )
-    const last = this.#advancesByGroup.get(group.groupId)
-    const recentCount = last !== undefined && timeMs - last.movedAtMs <= MAX_PAUSE_MS ? last.advanceCount : 0
-    if (offsetSum === last?.offsetSum) return recentCount
-    const advanceCount = last !== undefined && offsetSum > last.offsetSum ? recentCount + 1 : 0
-    this.#advancesByGroup.set(group.groupId, { offsetSum, advanceCount, movedAtMs: timeMs })
-    return advanceCount
+    Object.assign(memory, {
+      progress,
+      latest: { group: tracked, circumstances },
+      advances,
+      joinedAtMs,
+      isUnread: false,
+    })
+    return tracked
   }
+
+  /** Also makes the group the last one that the cache would forget. */
+  #remember(groupId: string): GroupMemory {
+    const memory = this.#groups.get(groupId) ?? { advances: null, joinedAtMs: null, isUnread: false }
+    this.#groups.set(groupId, memory)
+    return memory
+  }
+}
+
+/** Counts how often in a row the offsets of a group without members have moved forward. */
+function trackAdvances(
+  last: Advances | null,
+  group: GroupSample,
+  { endOffsets, timeMs }: OffsetsSnapshot,
+): Advances | null {
+  if (group.members.length > 0 || group.isShareGroup || group.isSimpleGroup) return null
+  const offsetSum = group.partitions.reduce(
+    (sum, row) =>
+      row.lagRecords === null ? sum : sum + (endOffsets.get(partitionKey(row)) ?? 0) - row.lagRecords,
+    0,
+  )
+  if (offsetSum === last?.offsetSum) return last
+  const hasAdvanced = last !== null && offsetSum > last.offsetSum
+  return {
+    offsetSum,
+    advanceCount: hasAdvanced ? countRecentAdvances(last, timeMs) + 1 : 0,
+    movedAtMs: timeMs,
+  }
+}
+
+function countRecentAdvances(advances: Advances | null, timeMs: number): number {
+  return advances !== null && timeMs - advances.movedAtMs <= MAX_PAUSE_MS ? advances.advanceCount : 0
 }
