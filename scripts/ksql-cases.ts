@@ -12,6 +12,9 @@ import { RestBench } from './ksql-cases/rest-bench.ts'
 import { runRestCase } from './ksql-cases/rest-case.ts'
 import { expectsError, runQueryCase } from './ksql-cases/run-query-case.ts'
 
+/** A REST case waits most of the time, so several clusters run the cases. */
+const REST_BENCH_COUNT = 3
+
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { verbose: { type: 'boolean' } },
@@ -34,28 +37,36 @@ else if (!fs.existsSync(folder)) {
     await runAll(
       'results',
       queryRuns.filter((run) => !expectsError(run)),
-      runQuery,
+      [runQuery],
     ),
-    await runAll('errors', queryRuns.filter(expectsError), runQuery),
+    await runAll('errors', queryRuns.filter(expectsError), [runQuery]),
   ]
-  const bench = new RestBench()
+  const benches = Array.from({ length: REST_BENCH_COUNT }, () => new RestBench())
+  const restRunners = benches.map((bench) => (run: CaseRun) => runRestCase(run, bench))
   summary.push(
-    await runAll('rest', read('rest'), (run) => runRestCase(run, bench)).finally(() => bench.close()),
+    await runAll('rest', read('rest'), restRunners).finally(() =>
+      Promise.all(benches.map((bench) => bench.close())),
+    ),
   )
   for (const line of summary) print(line)
 }
 
-/** `runOne` returns why a run failed, or null. */
+/** Each runner takes one run at a time, and returns why it failed, or null. The failures are printed in the order of the runs. */
 async function runAll(
   name: string,
   runs: readonly CaseRun[],
-  runOne: (run: CaseRun) => Promise<string | null>,
+  runners: readonly ((run: CaseRun) => Promise<string | null>)[],
 ): Promise<string> {
-  let passedCount = 0
-  for (const run of runs) {
-    const failure = await runOne(run).catch((error: unknown) => `crashed: ${describeError(error)}`)
-    if (failure === null) passedCount += 1
-    else print(`FAILED ${run.title}: ${failure}`)
-  }
-  return `${name}: ${passedCount} of ${runs.length}`
+  const failures = new Map<CaseRun, string>()
+  const queue = runs.values()
+  await Promise.all(
+    runners.map(async (runOne) => {
+      for (const run of queue) {
+        const failure = await runOne(run).catch((error: unknown) => `crashed: ${describeError(error)}`)
+        if (failure !== null) failures.set(run, failure)
+      }
+    }),
+  )
+  for (const run of runs) if (failures.has(run)) print(`FAILED ${run.title}: ${failures.get(run)}`)
+  return `${name}: ${runs.length - failures.size} of ${runs.length}`
 }
