@@ -1,6 +1,6 @@
 /** Asks what every page asks, and in a full run every reading command, through an imitation of each managed service, and compares it with the full cluster. */
 
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, it } from 'vitest'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { hasFailed } from '#contract/caveat'
@@ -74,9 +74,9 @@ beforeAll(async () => {
 
 afterAll(() => resources.disposeAsync())
 
-it.each(Object.entries(MANAGED_PROFILES))(
+it.concurrent.for(Object.entries(MANAGED_PROFILES))(
   'tells the truth about %s, or says what it lacks',
-  async (name, profile) => {
+  async ([name, profile], { expect }) => {
     const proxy = resources.adopt(
       await startCountingProxy(profile.hasLogin ? securedBootstrap : bootstrap, {
         intercept: (exchange) => imitate(profile, exchange.request, holdDisk(exchange)),

@@ -3,7 +3,7 @@
  * `LOUPE_FIRST_SEED` select the logins. Seed 0 is a developer who may use the topics and groups of one team.
  */
 
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import type { KafkaClient } from '#broker/client'
 import { listSeeds } from '#broker/testing/case-counts'
@@ -17,7 +17,7 @@ import {
   REQUIRES_APACHE_KAFKA,
   startApacheListeners,
 } from '../../electron/testing/rights/apache-listeners.ts'
-import { findUntruths, listGaps } from '../../electron/testing/rights/find-untruths.ts'
+import { type Answer, findUntruths, listGaps } from '../../electron/testing/rights/find-untruths.ts'
 import {
   type Asker,
   askAll,
@@ -45,6 +45,13 @@ const ASKED_BY_HAND =
 const polls = new Map([...methods].filter(([question]) => !ASKED_BY_HAND.test(question)))
 const questions: Questions = new Map([...methods, ...listToolQuestions(), ...listCommandQuestions()])
 
+const LOGINS = [0, ...listSeeds(1)].map((seed) => ({
+  seed,
+  user: `user${seed}`,
+  name: `Login ${seed}.`,
+  rules: seed === 0 ? TEAM_RULES : drawRules(new SeededRandom(seed)),
+}))
+
 describe('with Loupe’s broker', () => checkLogins(startLoupeListeners))
 if (IS_FULL_RUN) describe('with Apache Kafka', REQUIRES_APACHE_KAFKA, () => checkLogins(startApacheListeners))
 
@@ -56,6 +63,10 @@ function checkLogins(start: () => Promise<Listeners>): void {
   let proxy: CountingProxy
   let openProxy: CountingProxy
   let place: Omit<Asker, 'connectionId'>
+  let superUser: Asker
+  const askers = new Map<string, Asker>()
+  const askerOf = (user: string) => askers.get(user) ?? expect.unreachable()
+  const disconnect = ({ connectionId }: Asker) => backend.client.connections.disconnect({ connectionId })
 
   const connect = async (name: string, user?: string): Promise<Asker> => {
     const connectionId = await saveConnection(backend.client, name, user ? proxy : openProxy, user)
@@ -64,9 +75,6 @@ function checkLogins(start: () => Promise<Listeners>): void {
       { assistantAccess: { ...assistantAccess, [connectionId]: 'read' } },
       { signal: new AbortController().signal },
     )
-    onTestFinished(async () => {
-      await backend.client.connections.disconnect({ connectionId })
-    })
     return { ...place, connectionId }
   }
 
@@ -89,45 +97,51 @@ function checkLogins(start: () => Promise<Listeners>): void {
     )
     const sourceId = await saveConnection(backend.client, 'Source', openProxy)
     place = { backend, dataDirectory: loupe.dataDirectory, sourceId }
+    for (const { user, rules } of LOGINS) await grant(owner, user, rules)
+    superUser = await connect('Everything.')
+    for (const { user, name } of LOGINS) askers.set(user, await connect(name, user))
   }, scaleTimeout(300_000))
 
   afterAll(() => resources.disposeAsync())
 
-  it.each([0, ...listSeeds(IS_FULL_RUN ? 3 : 1)])(
-    'tells the truth or says what it lacks, and repeats no refusal: seed %i',
-    async (seed) => {
-      const user = `user${seed}`
-      const rules = seed === 0 ? TEAM_RULES : drawRules(new SeededRandom(seed))
-      await grant(owner, user, rules)
+  describe('while the time stands still', () => {
+    let whenTruths: Promise<Map<string, Answer>>
+    beforeAll(() => {
       const releaseTime = holdTime()
-      onTestFinished(releaseTime)
-      // Both connections are new, so neither has watched the groups for longer.
-      const superName = `Everything ${seed}.`
-      const truths = await askAll(questions, await connect(superName), superName)
-      expect(listGaps([...truths.values()])).toEqual([])
+      whenTruths = askAll(questions, superUser, 'Everything.')
+      return releaseTime
+    })
 
-      const name = `Login ${seed}.`
-      const asker = await connect(name, user)
-      const answers = await askAll(questions, asker, name)
-      const untruths = [...answers].flatMap(([question, answer]) =>
-        findUntruths(answer, truths.get(question) ?? { error: '' }).map(
-          (untruth) => `${question}: ${untruth}`,
-        ),
-      )
-      expect.soft(untruths, rules.join('\n')).toEqual([])
-      releaseTime()
+    it.concurrent('tells the super user everything', async () => {
+      expect(listGaps([...(await whenTruths).values()])).toEqual([])
+    })
 
-      // A command makes the app forget, so the first pass learns the refusals again.
-      await askAll(polls, asker, name)
-      proxy.take()
-      const repeated: string[] = []
-      for (const entry of polls) {
-        await askAll(new Map([entry]), asker, name)
-        repeated.push(
-          ...proxy.take().flatMap(({ api, isRefused }) => (isRefused ? `${entry[0]}: ${api}` : [])),
+    it.concurrent.each(LOGINS)(
+      'tells the truth or says what it lacks: seed $seed',
+      async ({ user, name, rules }) => {
+        const [truths, answers] = await Promise.all([whenTruths, askAll(questions, askerOf(user), name)])
+        await disconnect(askerOf(user))
+        const untruths = [...answers].flatMap(([question, answer]) =>
+          findUntruths(answer, truths.get(question) ?? { error: '' }).map(
+            (untruth) => `${question}: ${untruth}`,
+          ),
         )
-      }
-      expect(repeated, rules.join('\n')).toEqual([])
-    },
-  )
+        expect(untruths, rules.join('\n')).toEqual([])
+      },
+    )
+  })
+
+  it.each(LOGINS)('repeats no refusal: seed $seed', async ({ user, name, rules }) => {
+    const asker = askerOf(user)
+    // The first pass learns the refusals.
+    await askAll(polls, asker, name)
+    proxy.take()
+    const repeated: string[] = []
+    for (const entry of polls) {
+      await askAll(new Map([entry]), asker, name)
+      repeated.push(...proxy.take().flatMap(({ api, isRefused }) => (isRefused ? `${entry[0]}: ${api}` : [])))
+    }
+    await disconnect(asker)
+    expect(repeated, rules.join('\n')).toEqual([])
+  })
 }

@@ -152,6 +152,16 @@ export function listToolQuestions(): Questions {
   return questions
 }
 
+let lastCommand: Promise<unknown> = Promise.resolve()
+
+/** Several askers can ask at the same time, but the process runs only one command at a time. */
+function runInTurn(args: readonly string[]): ReturnType<typeof runInProcess> {
+  const run = () => runInProcess(args)
+  const result = lastCommand.then(run, run)
+  lastCommand = result
+  return result
+}
+
 export function listCommandQuestions(): Questions {
   const lines = [
     ...'topics list,groups list,brokers list,brokers configs 1,transactions list,acls list,users list,quotas list,clients list,health,trace k1,balancer check-stop 1,balancer drain 1 --dry-run,brokers elect-leaders --dry-run'.split(
@@ -171,7 +181,7 @@ export function listCommandQuestions(): Questions {
       `loupe ${line}`,
       async ({ connectionId, dataDirectory }: Asker) => {
         const flags = ['--format', 'json', '--connection', connectionId, '--data-dir', dataDirectory]
-        const { exitCode, stdout, stderr } = await runInProcess([...line.split(' '), ...flags])
+        const { exitCode, stdout, stderr } = await runInTurn([...line.split(' '), ...flags])
         if (exitCode !== 0 && /^(\[\s*\])?\s*$/.test(stdout)) throw new AppError('internal', stderr)
         const text = line.startsWith('consume') ? `[${stdout.trim().split('\n').join()}]` : stdout
         return { stdout: text === '' ? null : JSON.parse(text), stderr }
