@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { KafkaClient } from '#broker/client'
 import type { RunningCluster } from '#broker/launch'
 import { systemRuntime } from '#broker/system'
@@ -12,6 +12,9 @@ import { startCountingProxy, sumBytes } from '../../electron/testing/counting-pr
 import { saveConnection } from '../../electron/testing/rights/shared-cluster.ts'
 
 const BATCH_BYTES = 10_000
+const SAMPLE_INTERVAL_MS = 1_000
+/** A connection rests after it has been idle for 30 seconds. */
+const IDLE_MS = 31_000
 const resources = new AsyncDisposableStack()
 let cluster: RunningCluster
 let client: AppClient
@@ -20,6 +23,13 @@ let owner: KafkaClient
 async function connect(name: string) {
   const proxy = resources.adopt(await startCountingProxy(cluster.bootstrap), (each) => each.close())
   return { proxy, connectionId: await saveConnection(client, name, proxy) }
+}
+
+/** Moves the monotonic clock of this thread forward, until the end of the file. */
+function skipTime(durationMs: number): void {
+  const readNow = performance.now.bind(performance)
+  const now = vi.spyOn(performance, 'now').mockImplementation(() => readNow() + durationMs)
+  resources.defer(() => now.mockRestore())
 }
 
 beforeAll(async () => {
@@ -38,7 +48,7 @@ beforeAll(async () => {
   }))
   for (let batch = 0; batch < 100; batch += 1) await producer.sendBatch('orders', records)
   const loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
-  resources.adopt(await loupe.startApp(), (each) => each.dispose())
+  resources.adopt(await loupe.startApp(undefined, SAMPLE_INTERVAL_MS), (each) => each.dispose())
   client = resources.adopt(await openBackend(loupe.dataDirectory, 'read'), async (each) => {
     await each.close()
   }).client
@@ -93,6 +103,7 @@ it('lets an unused or hidden connection rest, unless it keeps its history', asyn
   const [unused, kept] = [await connect('Unused'), await connect('Kept')]
   await client.connections.keepHistory({ connectionId: kept.connectionId, isOn: true })
   for (const { connectionId } of [unused, kept]) await client.topics.list({ connectionId })
+  skipTime(IDLE_MS)
   await expect.poll(unused.proxy.countSockets, { timeout: scaleTimeout(60_000) }).toBe(0)
   await expect.poll(hidden.proxy.countSockets, { timeout: scaleTimeout(60_000) }).toBe(0)
   hidden.proxy.take()
@@ -102,7 +113,7 @@ it('lets an unused or hidden connection rest, unless it keeps its history', asyn
   // The idle connections would have been sampled in one of these rounds.
   for (let round = 0; round < 2; round += 1)
     await expect
-      .poll(takeKeptApis, { timeout: scaleTimeout(60_000), interval: 3_000 })
+      .poll(takeKeptApis, { timeout: scaleTimeout(60_000), interval: SAMPLE_INTERVAL_MS })
       .toContain('ListOffsets')
   expect([...unused.proxy.take(), ...hidden.proxy.take()]).toEqual([])
   expect(await client.topics.list({ connectionId: unused.connectionId })).toHaveLength(2)
@@ -142,7 +153,7 @@ it('connects at its start to a cluster with an alert of the user, and to no othe
   await backend.close()
   await app.dispose()
   for (const proxy of [plain, watched]) proxy.take()
-  resources.adopt(await loupe.startApp(), (each) => each.dispose())
+  resources.adopt(await loupe.startApp(undefined, SAMPLE_INTERVAL_MS), (each) => each.dispose())
   await expect
     .poll(() => watched.take().map(({ api }) => api), { timeout: scaleTimeout(30_000) })
     .toContain('ListOffsets')
