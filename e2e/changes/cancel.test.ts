@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Kafka, logLevel } from 'kafkajs'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { contract } from '#contract'
@@ -21,6 +21,8 @@ const CANCELLED = new AppError('cancelled', 'The call was cancelled.')
 /** A request that was wrongly kept reaches the server within this time after the freeze. */
 const QUIET_MS = 300
 
+/** The tests run at the same time, so each has its own connection, topics and subjects. */
+const resources = new AsyncDisposableStack()
 let cluster: RunningCluster
 let source: RunningCluster
 let sourceId: ConnectionId
@@ -37,8 +39,10 @@ beforeAll(async () => {
     schemaRegistry: source.schemaRegistry,
   })
   admin = new Kafka({ brokers: [cluster.bootstrap], logLevel: logLevel.NOTHING }).admin()
+  await admin.connect()
 })
 afterAll(async () => {
+  await resources.disposeAsync()
   await admin.disconnect()
   await app.close()
   await Promise.all([cluster.stop(), source.stop()])
@@ -64,7 +68,7 @@ async function connect(name: string, freezesAt: (api: string, earlierApis: reado
   const proxy = await startCountingProxy(cluster.bootstrap, { hold })
   const relay = async (url: string | null | undefined) => {
     const server = await startHttpRelay(url, hold)
-    onTestFinished(server.close)
+    resources.defer(server.close)
     return server.url
   }
 
@@ -78,7 +82,7 @@ async function connect(name: string, freezesAt: (api: string, earlierApis: reado
       connectUrls: await relay(cluster.connect),
     },
   })
-  onTestFinished(async () => {
+  resources.defer(async () => {
     await app.services.connections.remove({ connectionId }, CALL_CONTEXT)
     proxy.close()
   })
@@ -105,7 +109,7 @@ const countRecords = async (topic: string) => Number((await admin.fetchTopicOffs
 const countPartitions = async (topic: string) => (await admin.fetchTopicOffsets(topic)).length
 const addPartition = (topic: string) => ({ type: 'addPartitions', topic, partitionCount: 2 }) as const
 
-it('starts no mutation whose call is already cancelled', async () => {
+it.concurrent('starts no mutation whose call is already cancelled', async () => {
   for (const [area, methods] of Object.entries(contract))
     for (const [name, { kind }] of Object.entries(methods)) {
       if (kind !== 'mutation') continue
@@ -114,21 +118,21 @@ it('starts no mutation whose call is already cancelled', async () => {
     }
 })
 
-it('sends no change that has waited for a frozen broker', async () => {
+it.concurrent('sends no change that has waited for a frozen broker', async () => {
   await app.createTopic('frozen')
   const { cancel, apply } = await connect('frozen', (api) => api === 'Metadata')
   expect(await cancel(apply(addPartition('frozen')))).toBe(CANCELLED)
   expect(await countPartitions('frozen')).toBe(1)
 })
 
-it('registers no schema that has waited for a silent registry', async () => {
+it.concurrent('registers no schema that has waited for a silent registry', async () => {
   const { cancel, apply } = await connect('silent', (api) => api.startsWith('GET '))
   const schema = { type: 'AVRO' as const, text: '"string"', references: [] }
   expect(await cancel(apply({ type: 'registerSchema', subject: 'silent', schema }))).toBe(CANCELLED)
-  expect(await (await fetch(`${cluster.schemaRegistry}/subjects`)).json()).toEqual([])
+  expect(await (await fetch(`${cluster.schemaRegistry}/subjects`)).json()).not.toContain('silent')
 })
 
-it.each([
+it.concurrent.each([
   { thawsAtOnce: true, state: 'done' },
   { thawsAtOnce: false, state: 'unknown' },
 ])(
@@ -145,7 +149,7 @@ it.each([
   },
 )
 
-it.each([
+it.concurrent.each([
   { api: 'OffsetFetch', answer: CANCELLED, offset: '2' },
   { api: 'OffsetCommit', answer: [{ state: 'done' }], offset: '0' },
 ])('tells the truth about a reset whose group waits at $api', async ({ api: groupId, answer, offset }) => {
@@ -188,7 +192,7 @@ function produce(connectionId: ConnectionId, topic: string) {
   return (context: CallContext) => app.services.producing.send(input, context)
 }
 
-it.each(RECORD_CASES)('tells the truth about a record that waits for its $name', async (each) => {
+it.concurrent.each(RECORD_CASES)('tells the truth about a record that waits for its $name', async (each) => {
   const topic = `record-${each.name}`
   await app.createTopic(topic)
   const { connectionId, cancel } = await connect(topic, each.freezesAt)
@@ -199,13 +203,13 @@ it.each(RECORD_CASES)('tells the truth about a record that waits for its $name',
   expect(await countRecords(topic)).toBe(each.writtenCount + 1)
 })
 
-it('says that a record without an acknowledgement may be written', async () => {
+it.concurrent('says that a record without an acknowledgement may be written', async () => {
   await app.createTopic('unanswered')
   const { connectionId, cancel } = await connect('unanswered', (api) => api === 'Produce')
   expect(await cancel(produce(connectionId, 'unanswered'))).toMatchObject({ code: 'outcome-unknown' })
 })
 
-it.each(RECORD_CASES)(
+it.concurrent.each(RECORD_CASES)(
   'counts the dead letters that were sent while one waits for its $name',
   async (each) => {
     const [targetTopic, topic] = [`letters-${each.name}`, `letters-${each.name}.dlq`]
@@ -234,7 +238,7 @@ it.each(RECORD_CASES)(
   },
 )
 
-it('sends no change that has waited for its connection', async () => {
+it.concurrent('sends no change that has waited for its connection', async () => {
   await app.createTopic('opening')
   const { cancel, apply } = await connect(
     'opening',
@@ -244,7 +248,7 @@ it('sends no change that has waited for its connection', async () => {
   expect(await countPartitions('opening')).toBe(1)
 })
 
-it.each([
+it.concurrent.each([
   ...RECORD_CASES,
   { name: 'silence', freezesAt: (api: string) => api === 'Produce', thawsAtOnce: false, writtenCount: null },
 ])('tells the truth about a batch that waits for its $name', async (each) => {
@@ -275,7 +279,7 @@ it.each([
   expect(await countRecords(topic)).toBe(2 * each.writtenCount)
 })
 
-it('does not commit a skip that was cancelled after its copy, and copies only once at the next attempt', async () => {
+it.concurrent('does not commit a skip that was cancelled after its copy, and copies only once at the next attempt', async () => {
   const [topic, groupId, deadLetterTopic] = ['skipped', 'skipping', 'skipped.dlq']
   await Promise.all([app.fillTopic(topic, ['a', 'b']), app.createTopic(deadLetterTopic)])
   await app.client.admin.alterGroupOffsets(groupId, [{ topic, partition: 0, offset: 0 }])
@@ -301,7 +305,7 @@ it('does not commit a skip that was cancelled after its copy, and copies only on
   expect([await readOffset(), await countRecords(deadLetterTopic)]).toEqual(['1', 1])
 })
 
-it.each([
+it.concurrent.each([
   {
     subject: 'mode',
     request: 'PUT /mode/',
@@ -341,7 +345,7 @@ it.each([
   expect(versions.ok ? await versions.json() : null).toEqual(each.versions)
 })
 
-it('deletes the first connector of a mirror that was cancelled before the second', async () => {
+it.concurrent('deletes the first connector of a mirror that was cancelled before the second', async () => {
   const { connectionId, cancel } = await connect(
     'mirror',
     (api, earlier) => earlier.includes('POST /connectors') && api.includes('half-checkpoint'),
@@ -365,17 +369,17 @@ it('deletes the first connector of a mirror that was cancelled before the second
   expect(await cancel((context) => app.services.mirror.create(input, context))).toMatchObject({
     message: expect.stringContaining('was deleted again'),
   })
-  expect(await (await fetch(`${cluster.connect}/connectors`)).json()).toEqual([])
+  expect(await (await fetch(`${cluster.connect}/connectors`)).text()).not.toContain('half')
 })
 
-it('says that a connector without an answer may be saved', async () => {
+it.concurrent('says that a connector without an answer may be saved', async () => {
   const { cancel, apply } = await connect('connector', (api) => api === 'POST /connectors')
   const config = { 'connector.class': 'FileStreamSink', topics: 'none' }
   const save = apply({ type: 'saveConnector', connector: 'unanswered', config, createAs: 'STOPPED' })
   expect(await cancel(save)).toMatchObject([{ state: 'unknown' }])
 })
 
-it('writes none of the queued records of a run that was stopped', async () => {
+it.concurrent('writes none of the queued records of a run that was stopped', async () => {
   await app.createTopic('many')
   const { connectionId, cancel } = await connect('many', (api) => api === 'Produce')
   const { producing, jobs } = app.services

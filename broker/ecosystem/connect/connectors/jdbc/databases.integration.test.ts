@@ -140,7 +140,9 @@ describe(
       },
     )
 
-    it('waits for the writer of SQLite, whose row can have the time of a committed row', async () => {
+    it.concurrent('waits for the writer of SQLite, whose row can have the time of a committed row', async ({
+      expect,
+    }) => {
       const writer = new DatabaseSync(path.join(connect.folder, 'late.db'), { timeout: 5_000 })
       const countRecords = async () => (await connect.read('late')).length
       writer.exec(`PRAGMA journal_mode = WAL; CREATE TABLE late (id INTEGER PRIMARY KEY, at TIMESTAMP NOT NULL);
@@ -273,9 +275,9 @@ describe(
       await connect.call('DELETE /connectors/other-class')
     })
 
-    it.each(NAMES)(
+    it.concurrent.for(NAMES)(
       'sends the rows that %s refuses to the dead letter topic, and writes the others',
-      async (name) => {
+      async (name, { expect }) => {
         const { config, query } = databases[name]()
         await query('CREATE TABLE checked (id int CHECK (id > 0))')
         const schema = '{"type":"struct","fields":[{"field":"id","type":"int32"}]}'
@@ -304,48 +306,52 @@ describe(
       },
     )
 
-    it.each(NAMES)('polls %s for new and changed rows, and continues after a restart', async (name) => {
-      const { config, query } = databases[name]()
-      await query(
-        `CREATE TABLE polled (id int NOT NULL PRIMARY KEY, changed ${name === 'postgres' ? 'timestamp' : 'datetime'}(6) NOT NULL, total decimal(10,2))`,
-      )
-      await query(
-        `INSERT INTO polled VALUES (1, '2024-01-01 10:00:00.000123', 1.5), (2, '2024-01-01 10:00:00.000123', null)`,
-      )
-      const modes = ['incrementing', 'timestamp', 'timestamp+incrementing']
-      for (const [index, mode] of modes.entries())
-        await connect.put(`${name}${index}`, {
-          'connector.class': 'io.confluent.connect.jdbc.JdbcSourceConnector',
-          ...config,
-          ...PLAIN_JSON,
-          mode,
-          ...(index === 2
-            ? { query: 'SELECT * FROM polled WHERE id > 0;', 'topic.prefix': `${name}2-polled` }
-            : { 'table.whitelist': 'polled', 'topic.prefix': `${name}${index}-` }),
-          'incrementing.column.name': 'id',
-          'timestamp.column.name': 'changed',
-          'numeric.mapping': 'best_fit',
-          'batch.max.rows': '1',
-          'poll.interval.ms': '200',
-        })
-      const readIds = () =>
-        Promise.all(
-          modes.map(async (_, index) =>
-            (await readValues(`${name}${index}-polled`)).map(({ id }) => id).join(''),
-          ),
+    it.concurrent.for(NAMES)(
+      'polls %s for new and changed rows, and continues after a restart',
+      async (name, { expect }) => {
+        const { config, query } = databases[name]()
+        await query(
+          `CREATE TABLE polled (id int NOT NULL PRIMARY KEY, changed ${name === 'postgres' ? 'timestamp' : 'datetime'}(6) NOT NULL, total decimal(10,2))`,
         )
-      await expect.poll(readIds, SOON).toEqual(['12', '12', '12'])
-      expect((await readValues(`${name}0-polled`))[0]).toEqual({
-        id: 1,
-        changed: Date.UTC(2024, 0, 1, 10),
-        total: 1.5,
-      })
-      for (const index of modes.keys()) await connect.call(`POST /connectors/${name}${index}/tasks/0/restart`)
-      await query(`UPDATE polled SET changed = '2024-01-02 00:00:00' WHERE id = 1`)
-      await query(`INSERT INTO polled VALUES (3, '2024-01-03 00:00:00', 0)`)
-      await expect.poll(readIds, SOON).toEqual(['123', '1213', '1213'])
-      for (const index of modes.keys()) await connect.call(`DELETE /connectors/${name}${index}`)
-    })
+        await query(
+          `INSERT INTO polled VALUES (1, '2024-01-01 10:00:00.000123', 1.5), (2, '2024-01-01 10:00:00.000123', null)`,
+        )
+        const modes = ['incrementing', 'timestamp', 'timestamp+incrementing']
+        for (const [index, mode] of modes.entries())
+          await connect.put(`${name}${index}`, {
+            'connector.class': 'io.confluent.connect.jdbc.JdbcSourceConnector',
+            ...config,
+            ...PLAIN_JSON,
+            mode,
+            ...(index === 2
+              ? { query: 'SELECT * FROM polled WHERE id > 0;', 'topic.prefix': `${name}2-polled` }
+              : { 'table.whitelist': 'polled', 'topic.prefix': `${name}${index}-` }),
+            'incrementing.column.name': 'id',
+            'timestamp.column.name': 'changed',
+            'numeric.mapping': 'best_fit',
+            'batch.max.rows': '1',
+            'poll.interval.ms': '200',
+          })
+        const readIds = () =>
+          Promise.all(
+            modes.map(async (_, index) =>
+              (await readValues(`${name}${index}-polled`)).map(({ id }) => id).join(''),
+            ),
+          )
+        await expect.poll(readIds, SOON).toEqual(['12', '12', '12'])
+        expect((await readValues(`${name}0-polled`))[0]).toEqual({
+          id: 1,
+          changed: Date.UTC(2024, 0, 1, 10),
+          total: 1.5,
+        })
+        for (const index of modes.keys())
+          await connect.call(`POST /connectors/${name}${index}/tasks/0/restart`)
+        await query(`UPDATE polled SET changed = '2024-01-02 00:00:00' WHERE id = 1`)
+        await query(`INSERT INTO polled VALUES (3, '2024-01-03 00:00:00', 0)`)
+        await expect.poll(readIds, SOON).toEqual(['123', '1213', '1213'])
+        for (const index of modes.keys()) await connect.call(`DELETE /connectors/${name}${index}`)
+      },
+    )
 
     it('refuses a wrong password, another driver and a file outside the folders', async () => {
       const refuse = async (config: object) =>

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { type ConnectFixture, openConnectFixture, SOON } from '../../testing/connect-fixture.ts'
 import {
   createTopic,
@@ -48,16 +48,20 @@ describe('mirroring', () => {
     east.client.producer().sendBatch(topic, numberedRecords(first, count))
   const valuesOf = async (topic: string, { client } = west) =>
     (await readRecords(client, topic)).map(({ value }) => value).join()
-  const expectCopy = async (topic: string, remoteTopic = `east.${topic}`) =>
-    expect
-      .poll(() => readContents(west.client, remoteTopic), SOON)
-      .toEqual(await readContents(east.client, topic))
-  const expectLog = (text: string) =>
-    expect.poll(async () => (await west.call('GET /loupe/tasks')).text, SOON).toContain(text)
+  // Concurrent tests cannot use the global `expect.poll`.
+  const expectCopy = async (topic: string, remoteTopic = `east.${topic}`) => {
+    const contents = await readContents(east.client, topic)
+    await vi.waitFor(async () => expect(await readContents(west.client, remoteTopic)).toEqual(contents), SOON)
+  }
+  const expectResponse = (request: string, text: string) =>
+    vi.waitFor(async () => expect((await west.call(request)).text).toContain(text), SOON)
+  const expectLog = (text: string) => expectResponse('GET /loupe/tasks', text)
   const configOf = async (name: string, config: string) =>
     (await west.client.admin.describeConfigs([{ type: 'topic', name, keys: [config] }]))[0]?.configs[0]?.value
 
-  it('copies records, new topics, new partitions and configs, and writes heartbeats', async () => {
+  it.concurrent('copies records, new topics, new partitions and configs, and writes heartbeats', async ({
+    expect,
+  }) => {
     const configs = { 'retention.ms': '-1', 'cleanup.policy': 'delete', 'segment.ms': '7777777' }
     await createTopic(east.client, 'plain', { partitionCount: 2, configs })
     const headers = [
@@ -98,7 +102,9 @@ describe('mirroring', () => {
     expect(offsetKeys).toContain('["plain-source",{"cluster":"east","partition":1,"topic":"plain"}]')
   })
 
-  it('translates every offset exactly across transactions, and follows a reset of the group', async () => {
+  it.concurrent('translates every offset exactly across transactions, and follows a reset of the group', async ({
+    expect,
+  }) => {
     await createTopic(east.client, 'exact')
     const producer = east.client.transactionalProducer({ transactionalId: 'writer' })
     const write = async (first: number, end: 'commit' | 'abort') => {
@@ -148,9 +154,9 @@ describe('mirroring', () => {
     await stop()
   })
 
-  it.each(['deleted', 'expired'])(
+  it.concurrent.for(['deleted', 'expired'])(
     'commits no former offset in a new target topic whose source has been %s',
-    async (event) => {
+    async (event, { expect }) => {
       const [topic, groupId] = [`former-${event}`, `former-${event}`]
       const clockTopic = `${topic}-clock`
       const offsetIn = (name: string) =>
@@ -189,7 +195,7 @@ describe('mirroring', () => {
     },
   )
 
-  it('applies latest only to the partitions that exist at its start', async () => {
+  it.concurrent('applies latest only to the partitions that exist at its start', async ({ expect }) => {
     await createTopic(east.client, 'tail')
     await send('tail', 0, 3)
     const settings = { 'consumer.auto.offset.reset': 'latest', 'refresh.topics.interval.seconds': '1' }
@@ -204,7 +210,9 @@ describe('mirroring', () => {
     await stop()
   })
 
-  it('warns about acks=0, and never lowers the retention of a copy to a default', async () => {
+  it.concurrent('warns about acks=0, and never lowers the retention of a copy to a default', async ({
+    expect,
+  }) => {
     await createTopic(east.client, 'unacknowledged')
     await createTopic(west.client, 'east.unacknowledged', {
       configs: { 'retention.ms': '-1', 'retention.bytes': '5000000' },
@@ -223,13 +231,13 @@ describe('mirroring', () => {
   const expectRefusal = async (topic: string, text: string, options: Partial<MirrorDefinition> = {}) => {
     const { source } = configsOf(topic, options)
     const stop = await start(west, source)
-    await expect
-      .poll(async () => (await west.call(`GET /connectors/${source['name']}/status`)).text, SOON)
-      .toContain(text)
+    await expectResponse(`GET /connectors/${source['name']}/status`, text)
     await stop()
   }
 
-  it('refuses a target with more partitions, and a compacted one with a newer value', async () => {
+  it.concurrent('refuses a target with more partitions, and a compacted one with a newer value', async ({
+    expect,
+  }) => {
     await createTopic(east.client, 'wider')
     await createTopic(west.client, 'east.wider', { partitionCount: 3 })
     await expectRefusal('wider', 'add moved-keys to')
@@ -243,7 +251,9 @@ describe('mirroring', () => {
     expect(await valuesOf('east.stale')).toBe('east.stale')
   })
 
-  it('refuses to shorten the retention of records or to move their keys, and changes nothing', async () => {
+  it.concurrent('refuses to shorten the retention of records or to move their keys, and changes nothing', async ({
+    expect,
+  }) => {
     await createTopic(east.client, 'brief', { configs: { 'retention.ms': '3600000' } })
     await createTopic(east.client, 'grown', { partitionCount: 2 })
     for (const topic of ['east.brief', 'east.grown']) {
@@ -256,14 +266,16 @@ describe('mirroring', () => {
     expect((await west.client.metadata({ fresh: true })).topics.get('east.grown')?.partitions).toHaveLength(1)
   })
 
-  it('refuses a target that keeps less than the source, if configs are not copied', async () => {
+  it.concurrent('refuses a target that keeps less than the source, if configs are not copied', async () => {
     await createTopic(east.client, 'lasting')
     await createTopic(west.client, 'east.lasting', { configs: { 'retention.bytes': '1000000' } })
     const settings = { 'sync.topic.configs.enabled': 'false' }
     await expectRefusal('lasting', 'would delete copies', { settings })
   })
 
-  it('accepts a compacted target with copies or older values, and refuses one with a value in between', async () => {
+  it.concurrent('accepts a compacted target with copies or older values, and refuses one with a value in between', async ({
+    expect,
+  }) => {
     const write = async ({ client }: ConnectFixture, topic: string, times: readonly number[]) => {
       await createTopic(client, topic, { configs: { 'cleanup.policy': 'compact' } })
       const toRecord = (timestampMs: number) => ({
@@ -284,7 +296,7 @@ describe('mirroring', () => {
     await expectRefusal('between', 'add outdated to')
   })
 
-  it('refuses schema ids that it cannot compare, but no Long', async () => {
+  it.concurrent('refuses schema ids that it cannot compare, but no Long', async ({ expect }) => {
     await east.produce('unknown-ids', [{ value: Buffer.from([0, 0, 0, 0, 1, 2, 97]) }])
     await expectRefusal('unknown-ids', 'Set source.cluster.schema.registry.url')
     const settings = { 'source.cluster.schema.registry.url': `http://${east.cluster.bootstrap}` }
@@ -391,7 +403,9 @@ describe('mirroring', () => {
     expect(await put({ topics: ['(orders'] })).toContain('not a valid regular expression')
   })
 
-  it('adds missing partitions, and stops at a record that is too large until it fits', async () => {
+  it.concurrent('adds missing partitions, and stops at a record that is too large until it fits', async ({
+    expect,
+  }) => {
     await createTopic(east.client, 'small', { partitionCount: 2 })
     await createTopic(west.client, 'east.small', { configs: { 'max.message.bytes': '500' } })
     const large = { partition: 1, key: null, value: Buffer.alloc(2_000, 'x') }
@@ -418,7 +432,7 @@ describe('mirroring', () => {
     await stop()
   })
 
-  it('reports a gap and replaced topics, and loses nothing that is left', async () => {
+  it.concurrent('reports a gap and replaced topics, and loses nothing that is left', async ({ expect }) => {
     await createTopic(east.client, 'gone')
     await send('gone', 0, 2)
     const { source } = configsOf('gone')
@@ -450,7 +464,9 @@ describe('mirroring', () => {
     await stop()
   })
 
-  it('copies a schema id that means something else on the target only if that is allowed', async () => {
+  it.concurrent('copies a schema id that means something else on the target only if that is allowed', async ({
+    expect,
+  }) => {
     for (const [{ cluster }, type] of [
       [east, 'string'],
       [west, 'long'],
@@ -474,7 +490,7 @@ describe('mirroring', () => {
     await stop()
   })
 
-  it('applies transforms to the bytes, and previews without writing', async () => {
+  it.concurrent('applies transforms to the bytes, and previews without writing', async ({ expect }) => {
     await east.produce('routed', [{ value: 'a' }])
     const settings = {
       transforms: 'rename',
