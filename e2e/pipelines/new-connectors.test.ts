@@ -13,6 +13,7 @@ import { ClusterChange } from '#contract/kafka/changes'
 import type { ConnectorConfig } from '#contract/kafka/connect'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
+import { runInProcess } from '../../electron/testing/run-in-process.ts'
 import type { App } from '../../electron/wiring/create-app.ts'
 
 const POLL = { timeout: WAIT_TIMEOUT_MS }
@@ -24,6 +25,7 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
   let postgres: PostgresServer
   let app: App
 
+  const loupe = (args: readonly string[]) => runInProcess([...args, '--data-dir', fixture.dataDirectory])
   const captureOf = (table: string) => ({
     ...postgres.captureConfig('postgres'),
     name: table,
@@ -45,7 +47,7 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
   const applyFile = (config: ConnectorConfig, ...flags: string[]) => {
     const file = path.join(fixture.dataDirectory, 'connector.json')
     fs.writeFileSync(file, JSON.stringify(config))
-    return fixture.run(['connectors', 'apply', file, '--yes', ...flags])
+    return loupe(['connectors', 'apply', file, '--yes', ...flags])
   }
   const change = async (value: ClusterChange) => {
     const changes = [{ change: ClusterChange.parse(value) }]
@@ -89,8 +91,8 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
   })
 
   it('copies nulls, updates, deletes and changed keys', async () => {
-    const { status, stderr } = await applyFile(captureOf('offer'))
-    expect(status, stderr).toBe(0)
+    const { exitCode, stderr } = await applyFile(captureOf('offer'))
+    expect(exitCode, stderr).toBe(0)
     expect(stderr).toMatch(/publication\.name .* offer_tables/)
     expect(stderr).not.toContain('offsets')
     await create(sinkConfig())
@@ -120,10 +122,10 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
     await waitForOffsets('guest', 'lsn')
     await change({ type: 'deleteConnector', connector: 'guest' })
     const refused = await applyFile(captureOf('guest'))
-    expect(refused.status).not.toBe(0)
+    expect(refused.exitCode).not.toBe(0)
     expect(refused.stderr).toMatch(/--offsets continue .*\n.*--offsets start-over/)
-    const { status, stderr } = await applyFile(captureOf('guest'), '--offsets', 'start-over')
-    expect(status, stderr).toBe(0)
+    const { exitCode, stderr } = await applyFile(captureOf('guest'), '--offsets', 'start-over')
+    expect(exitCode, stderr).toBe(0)
     const describeGuest = () => app.services.connect.describe({ ...local, connector: 'guest' }, context)
     await expect.poll(async () => (await describeGuest()).tasks[0]?.writtenCount, POLL).toBe(1)
   })
@@ -185,9 +187,9 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
   })
 
   it('fails a sink that appends at a change that arrives later, and says what Java does', async () => {
-    await fixture.run(['topics', 'create', 'later', '--yes'])
+    await loupe(['topics', 'create', 'later', '--yes'])
     await create({ ...eventSinkOf('', 'later'), topics: 'later' })
-    await fixture.run(['copy', 'jsonconverter', 'later', '--yes'])
+    await loupe(['copy', 'jsonconverter', 'later', '--yes'])
     await waitForFailure('later', 'insert.mode=upsert')
     const { config } = await app.services.connect.describe({ ...local, connector: 'later' }, context)
     const { caveats } = await app.services.connect.export({ ...local, config }, context)
@@ -196,11 +198,11 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
 
   it('refuses a sink without a table, and sends no secret of the worker for a preview', async () => {
     const config = { ...sinkConfig(), name: 'lost', 'table.name.format': 'ofer' }
-    const { status, stderr } = await applyFile(config)
-    expect(status).not.toBe(0)
+    const { exitCode, stderr } = await applyFile(config)
+    expect(exitCode).not.toBe(0)
     expect(stderr).toMatch(/ofer does not exist.*auto\.create=true/s)
     const settings = Object.entries(config).map(([name, value]) => `'${name}' = '${value}'`)
-    const created = await fixture.run([
+    const created = await loupe([
       'ksql',
       `CREATE SINK CONNECTOR \`lost\` WITH (${settings.join()});`,
       '--yes',
@@ -279,11 +281,11 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
       'value.converter': 'JsonConverter',
       'value.converter.schemas.enable': 'false',
     }
-    const { status, stderr } = await applyFile(config)
-    expect(status, stderr).toBe(0)
+    const { exitCode, stderr } = await applyFile(config)
+    expect(exitCode, stderr).toBe(0)
     expect(stderr).toMatch(/slot\.name .* debezium_fee/)
     await expect
-      .poll(async () => (await fixture.run(['consume', 'shop.public.fee'])).stdout, POLL)
+      .poll(async () => (await loupe(['consume', 'shop.public.fee'])).stdout, POLL)
       .toContain('414.47')
     expect((await applyFile(config)).stderr).toContain('Nothing to do')
   })

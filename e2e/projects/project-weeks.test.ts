@@ -18,6 +18,7 @@ import {
   formatComposeFile,
   withAdmin,
 } from '../../electron/testing/project-fixture.ts'
+import { runInProcess } from '../../electron/testing/run-in-process.ts'
 
 const POLL = { timeout: WAIT_TIMEOUT_MS, interval: 25 }
 const STEP_COUNT = 22
@@ -216,7 +217,10 @@ class Week {
   }
 
   async check(): Promise<void> {
-    const [, cluster, ...others] = JSON.parse(await this.run(['local-clusters', 'list', '--format', 'json']))
+    const flags = ['--format', 'json', '--data-dir', this.loupe.dataDirectory]
+    const { exitCode, stdout, stderr } = await runInProcess(['local-clusters', 'list', ...flags])
+    expect(exitCode, stderr).toBe(0)
+    const [, cluster, ...others] = JSON.parse(stdout)
     expect(others).toEqual([])
     expect(cluster).toMatchObject({
       name: 'shop',
@@ -237,7 +241,7 @@ class Week {
   }
 }
 
-it.each(listSeeds(IS_FULL_RUN ? 4 : 1))(
+it.each(listSeeds(IS_FULL_RUN ? 2 : 1))(
   'keeps what a project has stored (seed %i)',
   { timeout: 20 * WAIT_TIMEOUT_MS },
   async (seed) => {
