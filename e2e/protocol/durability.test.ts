@@ -1,5 +1,5 @@
 /**
- * Tests durability: a million records from librdkafka survive a restart, and acknowledged records survive a SIGKILL.
+ * Tests durability: records from librdkafka survive a restart, and acknowledged records survive a SIGKILL.
  */
 import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -10,6 +10,7 @@ import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, describe, expect, it } from 'vitest'
 import { KafkaClient } from '#broker/client'
 import { systemRuntime } from '#broker/system'
+import { caseCount } from '#broker/testing/case-counts'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { KCAT, REQUIRES_KCAT } from '../clients/kcat.ts'
 
@@ -105,8 +106,8 @@ function writeLines(file: string, count: number, lineBytes: number): string {
 
 describe('a cluster in a separate process', () => {
   it.each([
-    [1_000_000, 100],
-    [100_000, 1_024],
+    [caseCount(1_000_000), 100],
+    [caseCount(100_000), 1_024],
   ])(
     'stores %i records of %i bytes from librdkafka and returns them in order',
     REQUIRES_KCAT,
