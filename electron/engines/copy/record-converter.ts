@@ -26,6 +26,7 @@ import {
   KeyFollower,
   mayBeEnvelope,
   type PlacedRecord,
+  placeRecord,
   SINGLE_KEY_NOTES,
   TopicFitter,
 } from '../write/index.ts'
@@ -164,7 +165,7 @@ export class RecordConverter {
     return [
       ...caveats,
       ...this.#formatCaveats.values(),
-      ...this.fitter.caveats.filter((caveat) => !SINGLE_KEY_NOTES.has(caveat)),
+      ...this.fitter.findings.caveats.filter((caveat) => !SINGLE_KEY_NOTES.has(caveat)),
       ...(this.#newerKeys?.caveats ?? []),
     ]
   }
@@ -222,7 +223,7 @@ export class RecordConverter {
   async place(records: readonly TargetRecord[]): Promise<readonly TargetRecord[]> {
     const unplaced = records.filter(({ key, partition }) => key !== null && partition === null)
     if (this.#follower !== null) await this.#follower.place(unplaced)
-    else for (const record of unplaced) record.partition = this.fitter.place(record)
+    else for (const record of unplaced) record.partition = placeRecord(this.fitter, record)
     return records
   }
 
@@ -235,10 +236,9 @@ export class RecordConverter {
     const { target, spec, expiresInSource } = this.#options
     const headers = record.headerCount === 0 ? NO_HEADERS : record.headers()
     const content: Content = { key: record.key(), value: record.value(), headers }
-    if (spec.source.type === 'file') fitter.checkPlaceholder(original.bytes)
+    if (spec.source.type === 'file') fitter.payloads.checkPlaceholder(original.bytes)
     if (this.#readsSchemas || record.details !== null || this.#checkedParts.length > 0)
       for (const part of PARTS) this.#fitPart(record, part, content)
-    if (target.schemas === 'map') fitter.checkHeaders(content)
     const { key, value } = content
     const ownTimeMs = record.details?.hasNoTimestamp === true ? null : Number(record.timestampMs)
     const timestampMs = target.timestamps === 'now' ? null : ownTimeMs
@@ -247,14 +247,19 @@ export class RecordConverter {
     const partition = this.#choosePartition(record, content)
     this.#checkSize(content)
     this.#checkForeignId(record, value)
-    if (timestampMs !== null && expiresInSource !== true) fitter.rules.checkAge(timestampMs, TIME_CHOICES)
+    const result: TargetRecord = fitter.fit(
+      timestampMs === null
+        ? { key, value, headers: content.headers, partition }
+        : { key, value, headers: content.headers, partition, timestampMs: record.timestampMs },
+      {
+        origin: target.schemas === 'map' ? 'encoded' : 'kept',
+        timestampMs: expiresInSource === true ? null : timestampMs,
+        timeChoices: TIME_CHOICES,
+      },
+    )
     const isCompared = this.#newerKeys !== null && key !== null && ownTimeMs !== null && ownTimeMs >= 0
     if (isCompared && this.#newerKeys?.isOutdated(key, ownTimeMs)) return null
-    const keyInput = value === null ? this.#describeKey(record, key) : null
-    const result: TargetRecord =
-      timestampMs === null
-        ? { key, value, headers: content.headers, partition, ...keyInput }
-        : { key, value, headers: content.headers, partition, timestampMs: record.timestampMs, ...keyInput }
+    if (value === null) Object.assign(result, this.#describeKey(record, key))
     if (isCompared) result.sourceTimeMs = ownTimeMs
     return result
   }
@@ -294,7 +299,7 @@ export class RecordConverter {
       id > MAX_PLAUSIBLE_ID
     )
       return
-    this.fitter.refuseUnless(
+    this.fitter.findings.refuseUnless(
       'unreadable',
       `A value has the schema id ${id}, but ${lacksRegistry ? 'the source has no schema registry' : 'the file does not contain that schema'}. In the registry of the target, the id may refer to a different schema.${lacksRegistry ? ' Add the registry to the source.' : ''}`,
     )
@@ -321,15 +326,16 @@ export class RecordConverter {
     if (isText || needsSchema) content[part] = this.#encodeText(bytes, part, cell)
     else if (this.#readsSchemas) this.#mapSchema(record, part, content)
     if (((isText || needsSchema) && content[part] !== bytes) || this.#options.target.schemas !== 'map') return
-    if (isChecked) content.headers = fitter.completeHeaders(bytes, part, content.headers)
+    if (isChecked) content.headers = fitter.payloads.completeHeaders(bytes, part, content.headers)
     // A record of an export keeps its form, but its envelope can be a printed one.
-    const isRow = record.partition === null && !(fitter.isPlain && fitter.fitsAsItIs(bytes, part))
+    const isRow =
+      record.partition === null && !(fitter.payloads.isPlain && fitter.payloads.fitsAsItIs(bytes, part))
     if (isText && (isRow || mayBeEnvelope(bytes))) {
-      const fitted = fitter.encodeText(bytes.toString(), part)
+      const fitted = fitter.payloads.encodeText(bytes.toString(), part)
       if (Buffer.isBuffer(fitted)) content[part] = fitted
-      else fitter.refuseMisfit(part, fitted.message)
+      else fitter.findings.refuseMisfit(part, fitted.message)
     } else if (isChecked && record.partition !== null)
-      fitter.checkBytes(
+      fitter.payloads.checkBytes(
         content[part] ?? bytes,
         part,
         bytes[0] === 0 && fitter.plan[part].kind === 'json' ? [PLAIN_JSON] : [],
@@ -362,7 +368,7 @@ export class RecordConverter {
         ? "Loupe cannot map Apicurio's schema ids"
         : 'The target has no schema registry'
       const message = `${reason}, so only consumers with the registry of the source could read the copy.`
-      this.fitter.refuseUnless('unreadable', message, [PLAIN_JSON])
+      this.fitter.findings.refuseUnless('unreadable', message, [PLAIN_JSON])
     } else if (!payload.isInHeader) content[part] = withSchemaFrame(id, payload.bytes)
     else
       content.headers = content.headers.map(({ key, value }) => ({
@@ -430,7 +436,7 @@ export class RecordConverter {
     const results = encodings.map((encoding) => fitSchema(bytes.toString(), cell, encoding))
     const [first, second] = results.filter((result) => Buffer.isBuffer(result))
     if (second !== undefined)
-      this.fitter.refuseSeveralTypes(
+      this.fitter.findings.refuseSeveralTypes(
         part,
         encodings.flatMap(({ name }, index) => (Buffer.isBuffer(results[index]) ? name : [])),
       )

@@ -47,12 +47,12 @@ export class PartEncoder {
     this.isAutomatic = format === 'auto' && schema === null
     this.description = description
     const isGuess = schema === null && (this.isAutomatic || fitter.plan[part].guess !== null)
-    this.#onMisfit = isGuess ? (reason) => fitter.refuseMisfit(part, reason) : null
+    this.#onMisfit = isGuess ? (reason) => fitter.findings.refuseMisfit(part, reason) : null
     this.#part = part
     this.#encoding = { format, schema: types[0]?.schema }
     const encodeAs = (text: string, type: Pick<TextEncoding, 'schema'>) =>
       this.isAutomatic
-        ? fitter.encodeText(text, part)
+        ? fitter.payloads.encodeText(text, part)
         : tryEncodeText(text, { format, schema: type.schema, isGenerated: true })
     this.#encoders = types.map(
       (type, index): Encode =>
@@ -62,7 +62,7 @@ export class PartEncoder {
             ? types.slice(index + 1).filter((other) => Buffer.isBuffer(encodeAs(text, other)))
             : []
           if (others.length > 0)
-            fitter.refuseSeveralTypes(
+            fitter.findings.refuseSeveralTypes(
               part,
               [type, ...others].map(({ name = '' }) => name),
             )

@@ -56,7 +56,7 @@ export class RowRecords {
   }
 
   get caveats(): Caveat[] {
-    return this.#encoders.fitter.caveats
+    return this.#encoders.fitter.findings.caveats
   }
 
   describe(part: 'key' | 'value'): string {
@@ -87,11 +87,13 @@ export class RowRecords {
     const isText = value.isAutomatic && this.#cell(row, '_bytes') === null
     let headers: readonly RecordHeader[] = record.headers
     if (this.#encoders.key.isAutomatic && record.key !== null)
-      headers = fitter.completeHeaders(record.key, 'key', headers)
-    if (isText && record.value !== null) headers = fitter.completeHeaders(record.value, 'value', headers)
-    fitter.checkHeaders({ ...record, headers })
-    fitter.rules.checkAge(record.timestampMs ?? -1)
-    return { ...record, headers, partition: null }
+      headers = fitter.payloads.completeHeaders(record.key, 'key', headers)
+    if (isText && record.value !== null)
+      headers = fitter.payloads.completeHeaders(record.value, 'value', headers)
+    return fitter.fit(
+      { ...record, headers, partition: null },
+      { origin: 'encoded', timestampMs: record.timestampMs },
+    )
   }
 
   /** Returns the text that is encoded as the value, or null if the row has no values. */

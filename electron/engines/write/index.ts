@@ -1,7 +1,7 @@
 /**
  * Turns text into records that fit their topic (ADR 42).
  *
- * - Every record for a user's topic passes a `TopicFitter`, which carries out the topic's `WritePlan`. Do the right
+ * - Every record for a user's topic passes `TopicFitter.fit`, which carries out the topic's `WritePlan`. Do the right
  *   thing if the plan shows it, and otherwise throw a refusal. Do not add a warning.
  * - Text becomes bytes only in `encode-text.ts`. A changed record passes its original bytes, which preserves what the
  *   text does not show.
@@ -13,6 +13,7 @@ export { checkWriteRules } from './check-write-rules.ts'
 export { chooseType } from './choose-type.ts'
 export { describeHabit, listGuesses } from './describe-plan.ts'
 export { type EncodingProblem, type TextEncoding, tryEncodeText } from './encode-text.ts'
+export type { Fitted } from './fitted.ts'
 export {
   KeyFollower,
   type PlacedRecord,
@@ -21,6 +22,7 @@ export {
 } from './keys/key-follower.ts'
 export { KeyIdentities } from './keys/key-identity.ts'
 export type { StoredKey, StoredRecord } from './keys/key-index.ts'
+export { placeRecord } from './keys/place-record.ts'
 export {
   digestValue,
   type KeyHistory,
@@ -30,6 +32,7 @@ export {
 } from './keys/stored-keys.ts'
 export { openEncoding } from './open-encoding.ts'
 export { createPayloadEncoder, encodeText, openTypes, type PayloadEncoder } from './payload-encoder.ts'
+export { mayBeEnvelope, type RecordParts } from './payload-fitter.ts'
 export { hasSchemaId, planWrite, readWritePlan } from './plan-write.ts'
 export {
   describeLostEncoding,
@@ -38,7 +41,7 @@ export {
   withoutHabits,
 } from './produce-target.ts'
 export { readSampledPayloads } from './read-sampled-payloads.ts'
-export { mayBeEnvelope, type RecordParts, TopicFitter } from './topic-fitter.ts'
+export { TopicFitter } from './topic-fitter.ts'
 export { CURRENT_TIME, TopicRules } from './topic-rules.ts'
 export {
   PRODUCE_TIMEOUT_MS,

@@ -36,14 +36,14 @@ function send(
   const fitter = new TopicFitter(writePlan, writePlan.allow)
   const input = { type: 'text', text, format: 'auto', ...more } as PayloadInput
   const given = names.map((key) => ({ key, value: { type: 'empty' } as const }))
-  const { value, headers } = fitter.encode(
-    { key: { type: 'null' }, value: input, headers: given, partition: null },
-    encode,
+  const { value, headers } = fitter.fit(
+    fitter.payloads.encode({ key: { type: 'null' }, value: input, headers: given, partition: null }, encode),
+    { origin: 'encoded', timestampMs: null },
   )
   return [
     value?.toString('latin1'),
     headers.map(({ key }) => key).join(),
-    fitter.caveats.map(({ code }) => code).join(),
+    fitter.findings.caveats.map(({ code }) => code).join(),
   ]
 }
 
@@ -110,7 +110,7 @@ it("tells Spring's classes apart by their fields, or names them", () => {
     fields: ['id', index === 0 ? 'amount' : 'carrier'],
   }))
   const fitter = new TopicFitter({ ...plan(0, ''), value: { ...paid, springTypes: types } })
-  const complete = (json: string) => fitter.completeHeaders(Buffer.from(json), 'value', [])
+  const complete = (json: string) => fitter.payloads.completeHeaders(Buffer.from(json), 'value', [])
   expect(String(complete('{"carrier":"a","id":1}')[0]?.value)).toBe('Sent')
   expect(() => complete('{"id":1}')).toThrow('several classes')
 })

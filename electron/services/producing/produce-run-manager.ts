@@ -112,7 +112,7 @@ export class ProduceRunManager {
         this.#notifyListeners() // a short run can end between two intervals
         return [
           summarizeRun(run),
-          ...listMessages(fitter.caveats.filter(({ effect }) => effect !== 'advice')),
+          ...listMessages(fitter.findings.caveats.filter(({ effect }) => effect !== 'advice')),
         ].join(' ')
       },
       setPaused: (isPaused) => {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import type { Producer } from '#broker/client'
 import { ProduceRun, type ProduceRunOptions } from './produce-run.ts'
+import type { RecordFactory } from './run-records.ts'
 
 it('does not report the final acknowledgements as a burst above the rate limit', async () => {
   const clock = new ManualClock()
@@ -16,7 +17,7 @@ it('does not report the final acknowledgements as a burst above the rate limit',
     input: { ratePerSecond: 1_000, total: 2_000 } as ProduceRunOptions['input'],
     openProducer: () => ({ send, close: flush }) as unknown as Producer,
     partitionCount: 1,
-    createRecord: () => ({ topic: 'orders', key: null, value: null }),
+    createRecord: () => ({ topic: 'orders', key: null, value: null }) as ReturnType<RecordFactory>,
     clock,
   })
   void run.run(new AbortController().signal, () => {})

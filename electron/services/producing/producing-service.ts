@@ -20,6 +20,7 @@ import {
   openEncoding,
   openTypes,
   type PlacedRecord,
+  placeRecord,
   readTopicMetadata,
   readWritePlan,
   TopicFitter,
@@ -119,8 +120,11 @@ export class ProducingService implements ProduceService {
       }
       return runLoggedChange(this.#access, change, async () => {
         const fitter = await this.#openFitter(input, signal)
-        const parts = fitter.encodeParts(input, encode)
-        const record = await this.#place(parts, { input, fitter, signal })
+        const record = await this.#fitAndPlace(fitter.payloads.encode(input, encode), {
+          input,
+          fitter,
+          signal,
+        })
         const produce = (place: Pick<typeof record, 'key' | 'partition'>) =>
           produceRecord({
             client: this.#access.client(input.connectionId),
@@ -135,7 +139,7 @@ export class ProducingService implements ProduceService {
         )
         return {
           ...producedRecord,
-          caveats: [...fitter.caveats, ...listTimestampCaveats(fitter.rules, input.timestampMs)],
+          caveats: [...fitter.findings.caveats, ...listTimestampCaveats(fitter.rules, input.timestampMs)],
         }
       })
     })
@@ -146,7 +150,7 @@ export class ProducingService implements ProduceService {
     const { encodedRecords, problem } = await this.#readBeforeSend(topic, () =>
       encodeBatch(input, this.#schemaDecodersFor(input), this.#openFollower(input, fitter, signal)),
     )
-    const { caveats } = fitter
+    const { caveats } = fitter.findings
     const firstPartition = encodedRecords[0]?.partition ?? null
     const { partitionCount } = fitter.plan.placement
     if (encodedRecords.every(({ partition }) => (partition ?? 0) < partitionCount))
@@ -177,15 +181,20 @@ export class ProducingService implements ProduceService {
       const encode = await createPayloadEncoder([input.key, input.value], this.#schemaDecodersFor(input))
       const { clusterId } = await this.#access.client(connectionId).metadata({ topics: [], signal })
       const fitter = await this.#openFitter(input, signal)
-      const parts = fitter.encodeParts(input, encode)
-      const { key, partition } = await this.#place(parts, { input, fitter, signal })
+      const parts = fitter.payloads.encode(input, encode)
+      const { key, partition } = await this.#fitAndPlace(parts, { input, fitter, signal })
       const storedKey =
         key !== null &&
         key !== parts.key &&
         ({ key: { type: 'base64', base64: key.toString('base64') } } as const)
       // The proxy places a key as Java does.
       const isJavas = key !== null && partition === partitionForKey(key, fitter.plan.placement.partitionCount)
-      const record = { ...input, ...fitter.complete(input), ...storedKey, ...(!isJavas && { partition }) }
+      const record = {
+        ...input,
+        ...fitter.payloads.complete(input),
+        ...storedKey,
+        ...(!isJavas && { partition }),
+      }
       return writeCurl(record, encode, {
         address: this.#access.address(connectionId),
         clusterId: clusterId ?? '',
@@ -199,13 +208,16 @@ export class ProducingService implements ProduceService {
       // The send refuses a key. This only shows where it would go.
       const fitter = await this.#openFitter({ connectionId, topic, plan, allow: Allowance.options }, signal)
       return keys.map((input) => {
-        const parts = fitter.encodeParts(
+        const parts = fitter.payloads.encode(
           { key: input, value: { type: 'empty' }, headers: [], partition: null },
           encode,
         )
         return parts.key && fitter.placer.isUnplaced(parts.key)
           ? null
-          : fitter.place({ ...parts, partition: null })
+          : placeRecord(
+              fitter,
+              fitter.fit({ ...parts, partition: null }, { origin: 'kept', timestampMs: null }),
+            )
       })
     })
 
@@ -244,19 +256,25 @@ export class ProducingService implements ProduceService {
     return new TopicFitter(plan ?? (await this.#readBeforeSend(topic, read)).plan, allow)
   }
 
-  async #place(
-    parts: ReturnType<TopicFitter['encodeParts']>,
+  async #fitAndPlace(
+    parts: ReturnType<TopicFitter['payloads']['encode']>,
     {
       input,
       fitter,
       signal,
     }: {
-      readonly input: WriteAddress & Pick<ProduceInput, 'key' | 'partition'>
+      readonly input: WriteAddress &
+        Pick<ProduceInput, 'key' | 'partition'> & {
+          readonly timestampMs?: ProduceInput['timestampMs'] | undefined
+        }
       readonly fitter: TopicFitter
       readonly signal: AbortSignal
     },
   ) {
-    const record: typeof parts & PlacedRecord = { ...parts, partition: input.partition }
+    const record: typeof parts & PlacedRecord = fitter.fit(
+      { ...parts, partition: input.partition },
+      { origin: 'encoded', timestampMs: input.timestampMs },
+    )
     await this.#readBeforeSend(input.topic, () =>
       raceAbort(this.#openFollower(input, fitter, signal).place([record], input.key), signal),
     )

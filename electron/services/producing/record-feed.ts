@@ -67,10 +67,13 @@ export async function encodeBatch(
     const { keyEncoding, valueEncoding } = input.records
     const lines = splitLines(input.records)
     const fits = ({ key, value }: (typeof lines)[number]) =>
-      (key === null || keyEncoding.format !== 'auto' || fitter.fitsAsItIs(key, 'key')) &&
-      (value === null || valueEncoding.format !== 'auto' || fitter.fitsAsItIs(value, 'value'))
+      (key === null || keyEncoding.format !== 'auto' || fitter.payloads.fitsAsItIs(key, 'key')) &&
+      (value === null || valueEncoding.format !== 'auto' || fitter.payloads.fitsAsItIs(value, 'value'))
     const keyInput = { type: 'text', format: keyEncoding.format } as const
-    if (lines.every(fits)) return { encodedRecords: await follower.place(lines, keyInput), problem: null }
+    if (lines.every(fits)) {
+      const fitted = lines.map((line) => fitter.fit(line, { origin: 'encoded', timestampMs: null }))
+      return { encodedRecords: await follower.place(fitted, keyInput), problem: null }
+    }
   }
   const records = listRecords(input).map((record) => ({ ...record, value: asText(record.value, fitter) }))
   const encode = await createPayloadEncoder(
@@ -81,7 +84,7 @@ export async function encodeBatch(
   for (const [index, { timestampMs, ...record }] of records.entries()) {
     try {
       encodedRecords.push({
-        ...fitter.encodeParts({ ...record, timestampMs }, encode),
+        ...fitter.fit(fitter.payloads.encode(record, encode), { origin: 'encoded', timestampMs }),
         partition: record.partition,
         keyInput: record.key,
         ...(timestampMs === null ? {} : { timestampMs: int64FromJson(timestampMs) }),
@@ -103,7 +106,7 @@ export async function encodeBatch(
 
 /** True for lines that are written as they are, without headers or a timestamp. */
 function isPlain(records: BatchInput['records'], fitter: TopicFitter): records is LineRecords {
-  if (Array.isArray(records) || !fitter.isPlain || records.headers.length > 0) return false
+  if (Array.isArray(records) || !fitter.payloads.isPlain || records.headers.length > 0) return false
   const bytes = receiveBytes(records.bytes)
   const { keys, timestampMs } = records
   const hasMask = bytes.includes(MASK) || ('text' in keys && keys.text?.includes(MASK) === true)
@@ -202,7 +205,7 @@ export class RecordFeeds {
     let problem: BatchProblem | null = batch.problem
     // The user repeats a refused write with a choice, so it should not have begun.
     const isRefused = problem?.choices !== undefined && !this.#feeds.has(feedId)
-    if (isRefused) return { writtenCount: 0, problem, caveats: fitter.caveats }
+    if (isRefused) return { writtenCount: 0, problem, caveats: fitter.findings.caveats }
     let failure: WriteFailure | undefined = problem ?? undefined
     let writtenCount = batch.encodedRecords.length
     let refusedIndexes: number[] | undefined
@@ -241,7 +244,12 @@ export class RecordFeeds {
       cancelTimer: this.#clock.after(IDLE_LOG_DELAY_MS, () => this.#log(feedId)),
     })
     if (input.isLast || problem !== null) this.#log(feedId, failure)
-    return { writtenCount, problem, ...(refusedIndexes && { refusedIndexes }), caveats: fitter.caveats }
+    return {
+      writtenCount,
+      problem,
+      ...(refusedIndexes && { refusedIndexes }),
+      caveats: fitter.findings.caveats,
+    }
   }
 
   /** A shortcut for plain lines without keys. Returns null for other records. */
@@ -250,7 +258,7 @@ export class RecordFeeds {
     const { bytes, ranges } = readLines(records)
     if (
       records.valueEncoding.format === 'auto' &&
-      !ranges.every((range) => fitter.fitsAsItIs(bytes, 'value', range))
+      !ranges.every((range) => fitter.payloads.fitsAsItIs(bytes, 'value', range))
     )
       return null
     const fields = { partition: records.partition, timestampMs: Math.floor(this.#clock.nowMs()) }

@@ -3,9 +3,9 @@ import type { ProducerRecord } from '#broker/client'
 import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/kafka/producing'
 import { createRunKeyInput, generateRunKey } from '#logic/producing/run-keys'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#logic/producing/template'
-import type { PayloadEncoder, TopicFitter } from '../../engines/write/index.ts'
+import { type Fitted, type PayloadEncoder, placeRecord, type TopicFitter } from '../../engines/write/index.ts'
 
-export type RecordFactory = (index: number, nowMs: number) => ProducerRecord
+export type RecordFactory = (index: number, nowMs: number) => ProducerRecord & Fitted
 
 /** Returns a function that creates the record with a given index. Parses the templates once. */
 export function createRecordFactory(
@@ -37,7 +37,11 @@ export function createRecordFactory(
       value: createValue(context),
       headers: [...headers.map(({ key: name, fill }) => ({ key: name, value: fill(context) })), runHeader],
     }
-    return { topic, ...fitter.encode(record, encodeOnce), timestampMs: nowMs }
+    const parts = fitter.fit(fitter.payloads.encode(record, encodeOnce), {
+      origin: 'encoded',
+      timestampMs: null,
+    })
+    return { topic, ...parts, partition: placeRecord(fitter, { ...parts, partition }), timestampMs: nowMs }
   }
 }
 

@@ -64,11 +64,17 @@ export class LetterFitter {
   }
 
   get caveats(): Caveat[] {
-    return [...this.#followers.values()].flatMap(({ fitter }) => fitter.caveats)
+    return [...this.#followers.values()].flatMap(({ fitter }) => fitter.findings.caveats)
   }
 
-  /** Removes the dead letter headers, and chooses the timestamp. */
-  restore({ targetTopic: topic, ...letter }: RawLetter): RestoredRecord {
+  /**
+   * Removes the dead letter headers, and chooses the timestamp. The consumers of its own topic have already met a letter. Those of
+   * another topic must be able to read it, unless `edit` will replace its value. @throws AppError.
+   */
+  restore(
+    { targetTopic: topic, ...letter }: RawLetter,
+    { isEdited }: { readonly isEdited: boolean },
+  ): RestoredRecord {
     const { headerNames, keepsTimestamps, allow = [] } = this.#input
     const { fitter } = this.#followerOf(topic)
     const original = restoreOriginal(letter.headers, headerNames)
@@ -77,35 +83,29 @@ export class LetterFitter {
     const isInTopic =
       original.topic === topic && partition >= 0 && partition < fitter.plan.placement.partitionCount
     const timestampMs = original.timestampMs ?? letter.timestampMs
-    const record = {
-      topic,
-      key,
-      value: letter.value,
-      headers: original.headers,
-      partition: isInTopic && (key === null || keepsPartition(fitter, key, partition)) ? partition : null,
-    }
+    const ownName = letter.headers.find((header) => headerNames?.topic && header.key === headerNames.topic)
+    const isForeign = !isEdited && (ownName?.value?.toString() ?? original.topic) !== topic
+    const record = fitter.fit(
+      {
+        topic,
+        key,
+        value: letter.value,
+        headers: original.headers,
+        partition: isInTopic && (key === null || keepsPartition(fitter, key, partition)) ? partition : null,
+      },
+      { origin: isForeign ? 'foreign' : 'kept', timestampMs: null },
+    )
     if (keepsTimestamps !== true || timestampMs < 0) return record
     const isLost =
       (fitter.rules.isExpired(Number(timestampMs)) && !allow.includes('expired')) ||
       fitter.rules.findRejection(true, Number(timestampMs)) !== null
     if (!isLost) return { ...record, timestampMs }
-    fitter.report(
+    fitter.findings.report(
       advice(
         `A letter is written with the current time if ${topic} would not keep it with its original timestamp.`,
       ),
     )
     return record
-  }
-
-  /** The consumers of its own topic have already met a letter. Those of another topic must be able to read it. @throws AppError. */
-  checkForeign({ targetTopic, headers, value }: RawLetter): void {
-    const { headerNames } = this.#input
-    const ownName = headers.find(({ key }) => headerNames?.topic && key === headerNames.topic)
-    const original = restoreOriginal(headers, headerNames)
-    if (value === null || (ownName?.value?.toString() ?? original.topic) === targetTopic) return
-    const { fitter } = this.#followerOf(targetTopic)
-    fitter.checkBytes(value, 'value')
-    fitter.checkHeaders({ value, headers: original.headers })
   }
 
   /** Replaces the value. A text without a schema is encoded as the target's values are. @throws AppError. */
@@ -117,13 +117,12 @@ export class LetterFitter {
     const { fitter } = this.#followerOf(record.topic)
     const input = await this.#chooseEncoding(edited, fitter, context)
     const headers = record.headers.map(({ key, value }) => ({ key, value: toPayloadInput(value) }))
-    const parts = fitter.encodeParts(
-      { key: { type: 'null' }, value: input, headers, partition: null },
-      await createPayloadEncoder([input], this.#source.schemas?.forTopic(record.topic) ?? null),
-    )
+    const encode = await createPayloadEncoder([input], this.#source.schemas?.forTopic(record.topic) ?? null)
+    const draft = { key: { type: 'null' }, value: input, headers, partition: null } as const
+    const parts = fitter.fit(fitter.payloads.encode(draft, encode), { origin: 'encoded', timestampMs: null })
     if (parts.value !== null) {
-      fitter.checkPlaceholder(parts.value)
-      fitter.checkBytes(parts.value, 'value')
+      fitter.payloads.checkPlaceholder(parts.value)
+      fitter.payloads.checkBytes(parts.value, 'value')
     }
     return { ...record, value: parts.value, headers: parts.headers }
   }

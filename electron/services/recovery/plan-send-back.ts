@@ -40,10 +40,13 @@ export async function planSendBack(
         if (request === undefined || typeof sources.get(row) === 'string') continue
         unread.delete(positionKey(row))
         const letter = { ...request, ...toRecordBytes(withSource(row, sources)) }
-        if (fitter !== null && input.isEdited !== true) fitter.checkForeign(letter)
         // Only the place of a value can be refused, and that needs nothing but its key.
         if (fitter !== null && letter.value !== null)
-          keys.set(positionKey(letter), { ...fitter.restore(letter), value: NO_BYTES, headers: [] })
+          keys.set(positionKey(letter), {
+            ...fitter.restore(letter, { isEdited: input.isEdited === true }),
+            value: NO_BYTES,
+            headers: [],
+          })
         yield letter
       }
     }

@@ -87,8 +87,7 @@ export async function sendLetters(
         continue
       }
       const letter = { ...request, ...toRecordBytes(withSource(row, sources)) }
-      if (editedValue === undefined) fitter.checkForeign(letter)
-      const record = fitter.restore(letter)
+      const record = fitter.restore(letter, { isEdited: editedValue !== undefined })
       deliveries.push({
         request,
         record: editedValue ? await fitter.edit(record, editedValue, context) : record,

@@ -8,10 +8,12 @@ import { findEnvelope, formatNames } from '#broker/data'
 import { readSchemaFrame } from '#broker/protocol'
 import { advice } from '#contract/caveat'
 import type { SchemaDecoders } from '../../decode/index.ts'
+import type { Fitted } from '../fitted.ts'
 import type { TopicFitter } from '../topic-fitter.ts'
 import { planFormerPartitions, readOldestKeys } from './former-partitions.ts'
 import type { StoredKey } from './key-index.ts'
 import { KEPT_KEY, MOVED_KEY } from './key-placer.ts'
+import { placeRecord } from './place-record.ts'
 import { type KeyHistory, type SearchLimits, StoredKeys } from './stored-keys.ts'
 
 /** How the user has given a key. */
@@ -28,7 +30,7 @@ interface Place {
   readonly partition: number
 }
 
-export interface PlacedRecord {
+export interface PlacedRecord extends Fitted {
   key: Buffer | null
   readonly value: Buffer | null
   partition: number | null
@@ -103,7 +105,7 @@ export class KeyFollower {
     for (const record of records) {
       const { key, value } = record
       if (lookUp === null || key === null || !this.#follows(record))
-        record.partition = this.fitter.place(record)
+        record.partition = placeRecord(this.fitter, record)
       else {
         const follower = { record, key, input: record.keyInput ?? sharedInput }
         if (value === null) this.#placeTombstone(follower, lookUp(key))
@@ -140,7 +142,8 @@ export class KeyFollower {
     const [newest] = this.#listValues(follower, history.value).reachable
     const isUnplaced = this.fitter.placer.isUnplaced(key)
     if (newest !== undefined) this.#takeBytes(follower, bytesOf(newest))
-    record.partition = isUnplaced && newest !== undefined ? newest.partition : this.fitter.place(record)
+    record.partition =
+      isUnplaced && newest !== undefined ? newest.partition : placeRecord(this.fitter, record)
   }
 
   #placeTombstone(follower: Follower, history: KeyHistory): void {
@@ -160,17 +163,17 @@ export class KeyFollower {
       for (const form of isSearched ? [places[0]?.key ?? key] : [...places.map((place) => place.key), key]) {
         const isNeeded = !isSearched || places.length === 0 || this.#hasUnnotedValues
         if (isNeeded && !fitter.placer.isUnplaced(form))
-          addPlace({ key: form, partition: fitter.place({ ...record, key: form }) ?? 0 })
+          addPlace({ key: form, partition: placeRecord(fitter, { ...record, key: form }) ?? 0 })
         if (!isSearched && !isChosen)
           for (const partition of this.#listFormerPartitions?.(form) ?? []) addPlace({ key: form, partition })
       }
     }
     const [first = { key, partition: record.partition ?? fitter.placer.findHome(key) }, ...others] = places
-    if (others.length > 0) fitter.report(describePlaces(places), 'several places')
+    if (others.length > 0) fitter.findings.report(describePlaces(places), 'several places')
     else if (record.partition === null && first.partition !== fitter.placer.findHome(first.key))
-      fitter.report(KEPT_KEY)
-    if (rest.length > 0) fitter.report(describeRest(rest), 'other place')
-    else if (reachable.length === 0 && isSearched && !this.#hasUnnotedValues) fitter.report(NO_VALUE)
+      fitter.findings.report(KEPT_KEY)
+    if (rest.length > 0) fitter.findings.report(describeRest(rest), 'other place')
+    else if (reachable.length === 0 && isSearched && !this.#hasUnnotedValues) fitter.findings.report(NO_VALUE)
     this.#takeBytes(follower, first.key)
     record.partition = first.partition
     if (others.length > 0) record.furtherPlaces = others
@@ -182,7 +185,7 @@ export class KeyFollower {
     const gap = caveats.find(({ code }) => code !== 'limited' || plan.evolvedKeyId !== undefined)
     if (gap === undefined || plan.isBlind) return
     const message = `${plan.topic} may contain the key in another version of its schema, which the tombstone would not delete. ${gap.message}`
-    this.fitter.refuseUnless('unchecked', message)
+    this.fitter.findings.refuseUnless('unchecked', message)
   }
 
   /** Returns the values of a key, the newest first, that the user's bytes, format, partition and partitioner allow, and the others. */
@@ -213,7 +216,7 @@ export class KeyFollower {
   #takeBytes({ record, key }: Follower, bytes: Buffer): void {
     if (key.equals(bytes)) return
     record.key = bytes
-    this.fitter.report(STORED_FORM)
+    this.fitter.findings.report(STORED_FORM)
   }
 }
 

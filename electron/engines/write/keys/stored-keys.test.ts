@@ -46,11 +46,17 @@ function createTopic(partitionCount: number) {
     const sample = { topic: 't', partitionCount, records: [], hasFailed: false }
     const fitter = new TopicFitter(planWrite(sample, { 'cleanup.policy': 'compact' }))
     const follower = new KeyFollower(fitter, { client: partitions as never, schemas: null, signal, limits })
-    const record: PlacedRecord = { key: Buffer.from(text), value: null, partition: null }
+    const record: PlacedRecord = fitter.fit(
+      { key: Buffer.from(text), value: null, partition: null },
+      { origin: 'encoded', timestampMs: null },
+    )
     await follower.place([record], { type: 'text', format: 'auto' })
     for (const { partition, key } of withFurtherTombstones([record]).records)
       write(Number(partition), key ?? '', null)
-    return { key: String(record.key), warnings: fitter.caveats.filter(({ effect }) => effect !== 'advice') }
+    return {
+      key: String(record.key),
+      warnings: fitter.findings.caveats.filter(({ effect }) => effect !== 'advice'),
+    }
   }
   const listLive = () =>
     partitions.flatMap((records) =>
