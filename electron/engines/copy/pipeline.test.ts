@@ -4,11 +4,11 @@ import { pickSeed } from '#broker/testing/case-counts'
 import type { CopyRule } from '#contract/kafka/copy'
 import type { PayloadFormats } from '#contract/types/payload-formats'
 import { parseRuleTarget } from '#logic/copies/rule-target'
+import { Hasher } from '../mask/replacements/hasher.ts'
 import { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
 import { changesKey } from './plan/plan-target.ts'
 import { BadRecordError, SourceRecord } from './source-record.ts'
-import { Hasher } from './transform/hasher.ts'
 
 const rule = (action: 'mask' | 'hash' | 'remove', part: string): CopyRule => ({
   action,

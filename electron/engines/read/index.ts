@@ -11,15 +11,15 @@
  *   match (`prefilter/`).
  */
 
-export { withoutPartitionWait, withPartitionWait } from './await-partitions.ts'
-export { DecodedRecord } from './decoded-record.ts'
 export {
   createWordFinder,
   hasWord,
   isDistinctive,
   listRemoved,
   replaceWords,
-} from './filters/distinctive-text.ts'
+} from '../mask/distinctive-text.ts'
+export { withoutPartitionWait, withPartitionWait } from './await-partitions.ts'
+export { DecodedRecord } from './decoded-record.ts'
 export { FieldReader } from './filters/field-reader.ts'
 export { LetterCases, MATCH_CASE } from './filters/letter-cases.ts'
 export { showsNumberKey } from './filters/masked-view.ts'

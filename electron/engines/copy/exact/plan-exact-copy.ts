@@ -13,10 +13,10 @@ import { formatPlace } from '#logic/copies/describe-copy'
 import { inParallel } from '../../../runtime/in-parallel.ts'
 import { STREAMS_TOPIC } from '../../cluster/index.ts'
 import { openRegistry } from '../../decode/index.ts'
+import { Pseudonyms } from '../../mask/replacements/pseudonyms.ts'
 import { CopiedSchemas } from './copied-schemas.ts'
 import { listRecords, type OffsetRange } from './edit-batch.ts'
 import type { PlanCall } from './exact-copy-contract.ts'
-import { Pseudonyms } from './pseudonyms.ts'
 import {
   type CopiedGroup,
   type ReadTopic,

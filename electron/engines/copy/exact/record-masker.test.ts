@@ -6,10 +6,10 @@ import { listSeeds } from '#broker/testing/case-counts'
 import { DEFAULT_SETTINGS } from '#contract/app/settings'
 import samples from '../../../testing/plain-samples/samples.json' with { type: 'json' }
 import { decodeDetectedValue } from '../../decode/payload-format.ts'
+import { Pseudonyms } from '../../mask/replacements/pseudonyms.ts'
 import { PayloadReader } from '../payload-reader.ts'
 import { FileSchemas } from '../schemas/source-schemas.ts'
 import { type RecordContent, SourceRecord } from '../source-record.ts'
-import { Pseudonyms } from './pseudonyms.ts'
 import { RecordMasker } from './record-masker.ts'
 
 const ID = 42

@@ -22,6 +22,7 @@ import {
   NO_FIELD_LABELS,
 } from '#contract/kafka/exact-copy'
 import { STREAMS_TOPIC } from '../../cluster/index.ts'
+import type { Pseudonyms } from '../../mask/replacements/pseudonyms.ts'
 import { tryEncodeText } from '../../write/index.ts'
 import { parseOrNull } from '../embedded-json.ts'
 import type { PayloadReader } from '../payload-reader.ts'
@@ -38,7 +39,6 @@ import {
 import type { RecordChange } from './edit-batch.ts'
 import { applyEdits, encodeEdited, type JsonEdit } from './mask-json.ts'
 import { NamedFields } from './named-fields.ts'
-import type { Pseudonyms } from './pseudonyms.ts'
 import { findFileCodec, findSchemaNames } from './schema-names.ts'
 import { isConfigText, type Piece, type Scope, TextMasker } from './text-masker.ts'
 

@@ -23,12 +23,12 @@ import {
 } from '#broker/data/masking'
 import type { MaskingRules } from '#contract/app/settings'
 import { NO_FIELD_LABELS } from '#contract/kafka/exact-copy'
+import type { Pseudonyms } from '../../mask/replacements/pseudonyms.ts'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded, parseOrNull } from '../embedded-json.ts'
 import { type Fate, joinPath } from '../plan/field-lists.ts'
 import { isMarker } from '../transform/fit-types.ts'
 import { applyEdits, type JsonEdit, type Scalar, toJson, valueOf } from './mask-json.ts'
 import type { NamedFields } from './named-fields.ts'
-import type { Pseudonyms } from './pseudonyms.ts'
 import type { SchemaNames } from './schema-names.ts'
 
 const MAX_CACHED_TEXTS = 20_000

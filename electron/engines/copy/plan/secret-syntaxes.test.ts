@@ -15,7 +15,7 @@ import {
   TEXTS,
   XML,
 } from '../../../testing/secret-syntaxes.ts'
-import { Pseudonyms } from '../exact/pseudonyms.ts'
+import { Pseudonyms } from '../../mask/replacements/pseudonyms.ts'
 import { TextMasker } from '../exact/text-masker.ts'
 import { PayloadReader } from '../payload-reader.ts'
 import { Pipeline } from '../pipeline.ts'

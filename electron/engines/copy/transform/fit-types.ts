@@ -6,13 +6,13 @@
 import { isUnavailableJson, ValueView } from '#broker/data'
 import { type SchemaCodec, VARIABLE_DECIMAL_NAME } from '#broker/data/serde'
 import type { PayloadPart } from '../../decode/index.ts'
+import { Hasher } from '../../mask/replacements/hasher.ts'
+import { Pseudonyms } from '../../mask/replacements/pseudonyms.ts'
 import { readSchemaValues } from '../exact/mask-json.ts'
-import { Pseudonyms } from '../exact/pseudonyms.ts'
 import type { ConnectField } from './connect-field.ts'
 import type { Draft } from './draft.ts'
 import { JsonEdit } from './edit-json.ts'
 import { findField } from './find-field.ts'
-import { Hasher } from './hasher.ts'
 import { describeNarrowHash } from './rule-warnings.ts'
 
 /** Each is another try for a range or a pattern of a JSON Schema. */

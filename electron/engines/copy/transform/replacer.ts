@@ -3,10 +3,10 @@
 import { type JsonNode, MASK, PayloadError, parseJsonNode } from '#broker/data'
 import { isJson } from '#broker/data/serde'
 import type { PayloadPart } from '../../decode/index.ts'
+import type { Hasher } from '../../mask/replacements/hasher.ts'
 import { BadRecordError } from '../source-record.ts'
 import type { Draft } from './draft.ts'
 import { mapScalars } from './edit-json.ts'
-import type { Hasher } from './hasher.ts'
 import { writeIntegerBytes } from './integer-bytes.ts'
 
 /** What a rule makes of a JSON value, of text and of bytes. Null removes them. */

@@ -25,6 +25,7 @@ import {
   SchemaPreloader,
   waitForSchemas,
 } from '../../decode/index.ts'
+import { createCopyMasker } from '../../mask/mask-copies.ts'
 import { DecodedRecord } from '../decoded-record.ts'
 import { MaskedView } from '../filters/masked-view.ts'
 import { RecordMatcher } from '../filters/record-matcher.ts'
@@ -32,7 +33,6 @@ import type { SampleTools } from '../likely/id-samples.ts'
 import { PrefilterPool } from '../prefilter/prefilter-pool.ts'
 import { isExportRow } from '../rows/export-row.ts'
 import { createMatchLocator, type MatchLocator } from '../rows/locate-match.ts'
-import { createCopyMasker } from '../rows/mask-copies.ts'
 import { compileMaskDoubts } from '../rows/mask-doubts.ts'
 import { maskRow } from '../rows/mask-records.ts'
 import { toRecordRow } from '../rows/record-rows.ts'

@@ -3,8 +3,8 @@
 import { jsonStringsOr, MASK, ValueView } from '#broker/data'
 import { isJson } from '#broker/data/serde'
 import type { TextPayload } from '#logic/records/record-text'
-import { createWordFinder, isDistinctive, listRemoved, replaceWords } from '../filters/distinctive-text.ts'
-import type { ExportRow } from './export-row.ts'
+import type { ExportRow } from '../read/rows/export-row.ts'
+import { createWordFinder, isDistinctive, listRemoved, replaceWords } from './distinctive-text.ts'
 
 const JSON_SCALAR = jsonStringsOr(/-?\d[\d.eE+-]*/)
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { MASK } from '#broker/data/text/mask'
-import type { ExportRow } from './export-row.ts'
+import type { ExportRow } from '../read/rows/export-row.ts'
 import { createCopyMasker } from './mask-copies.ts'
 
 const toRow = (key: string, email: string | null) =>
