@@ -59,6 +59,11 @@ export function hasWord(text: string, word: string): boolean {
   return false
 }
 
+/** Takes a text that equals a hidden value. With `mayBeWord`, a word is no coincidence either, such as a name that is also the key. */
+export function isRepeat(text: string, mayBeWord: boolean): boolean {
+  return isDistinctive(text) || (mayBeWord && text.length >= 3 && /\p{L}/u.test(text))
+}
+
 /** An address, an id or a full name is not equal to another value by chance. A word, an amount or a time can be. */
 export function isDistinctive(text: string): boolean {
   if (text.length < MIN_DISTINCTIVE_LENGTH || /^(?:\d{4}-\d\d-\d\d(?:$|[T ])|1\d{12}$)/.test(text))

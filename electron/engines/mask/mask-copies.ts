@@ -2,14 +2,13 @@
 
 import { jsonStringsOr, MASK, ValueView } from '#broker/data'
 import { isJson } from '#broker/data/serde'
-import type { TextPayload } from '#logic/records/record-text'
-import type { ExportRow } from '../read/rows/export-row.ts'
-import { createWordFinder, isDistinctive, listRemoved, replaceWords } from './distinctive-text.ts'
+import type { TextPayload, TextRecord } from '#logic/records/record-text'
+import { createWordFinder, isDistinctive, isRepeat, listRemoved, replaceWords } from './distinctive-text.ts'
 
 const JSON_SCALAR = jsonStringsOr(/-?\d[\d.eE+-]*/)
 
 /** Takes the rows of one topic. A tombstone has no value that shows what its key contains, so its key is treated like the earlier ones, and masked if there are none. */
-export function createCopyMasker(): (row: ExportRow, masked: ExportRow) => ExportRow {
+export function createCopyMasker(): <Row extends TextRecord>(row: Row, masked: Row) => Row {
   let hasHiddenKeys = false
   let hasSeenValue = false
   return (row, masked) => {
@@ -22,8 +21,8 @@ export function createCopyMasker(): (row: ExportRow, masked: ExportRow) => Expor
   }
 }
 
-function maskCopies(row: ExportRow, masked: ExportRow): ExportRow {
-  const listPayloads = ({ key, value, headers }: ExportRow) => [
+function maskCopies<Row extends TextRecord>(row: Row, masked: Row): Row {
+  const listPayloads = ({ key, value, headers }: TextRecord) => [
     key,
     value,
     ...headers.map((each) => each.value),
@@ -40,8 +39,7 @@ function maskCopies(row: ExportRow, masked: ExportRow): ExportRow {
   if (hiddenTexts.size === 0) return masked
   const findWords = createWordFinder([...hiddenTexts].filter(isDistinctive))
   const maskText = (text: string, isWholePayload: boolean) => {
-    const isWord = isWholePayload && text.length >= 3 && /\p{L}/u.test(text)
-    if (hiddenTexts.has(text) && (isWord || isDistinctive(text))) return MASK
+    if (hiddenTexts.has(text) && isRepeat(text, isWholePayload)) return MASK
     return replaceWords(text, findWords(text), () => MASK)
   }
   const maskScalar = (source: string) => {

@@ -11,13 +11,6 @@
  *   match (`prefilter/`).
  */
 
-export {
-  createWordFinder,
-  hasWord,
-  isDistinctive,
-  listRemoved,
-  replaceWords,
-} from '../mask/distinctive-text.ts'
 export { withoutPartitionWait, withPartitionWait } from './await-partitions.ts'
 export { DecodedRecord } from './decoded-record.ts'
 export { FieldReader } from './filters/field-reader.ts'

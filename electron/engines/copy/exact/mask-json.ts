@@ -2,7 +2,7 @@
 import { isObject } from '#broker/base'
 import type { JsonNode } from '#broker/data'
 import type { SchemaCodec } from '#broker/data/serde'
-import type { Pseudonyms } from '../../mask/replacements/pseudonyms.ts'
+import type { Pseudonyms } from '../../mask/index.ts'
 
 /** Each is another try for a range or a pattern of a JSON Schema. */
 const MAX_VARIANTS = 8

@@ -22,7 +22,7 @@ import {
   NO_FIELD_LABELS,
 } from '#contract/kafka/exact-copy'
 import { STREAMS_TOPIC } from '../../cluster/index.ts'
-import type { Pseudonyms } from '../../mask/replacements/pseudonyms.ts'
+import type { Pseudonyms } from '../../mask/index.ts'
 import { tryEncodeText } from '../../write/index.ts'
 import { parseOrNull } from '../embedded-json.ts'
 import type { PayloadReader } from '../payload-reader.ts'

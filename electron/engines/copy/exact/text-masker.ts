@@ -23,7 +23,7 @@ import {
 } from '#broker/data/masking'
 import type { MaskingRules } from '#contract/app/settings'
 import { NO_FIELD_LABELS } from '#contract/kafka/exact-copy'
-import type { Pseudonyms } from '../../mask/replacements/pseudonyms.ts'
+import type { Pseudonyms } from '../../mask/index.ts'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded, parseOrNull } from '../embedded-json.ts'
 import { type Fate, joinPath } from '../plan/field-lists.ts'
 import { isMarker } from '../transform/fit-types.ts'

@@ -3,7 +3,7 @@
 import { LONG_BYTES } from '#broker/base'
 import { ValueView } from '#broker/data'
 import { readText } from '#broker/data/serde'
-import { hasWord } from '../../read/index.ts'
+import { hasWord } from '../../mask/index.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { Pipeline } from '../pipeline.ts'
 import type { SourceRecord } from '../source-record.ts'

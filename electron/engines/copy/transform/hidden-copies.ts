@@ -8,8 +8,14 @@ import { readText } from '#broker/data/serde'
 import { refusal } from '#contract/errors'
 import { allowChoice } from '#contract/types/write-plan'
 import type { PayloadPart } from '../../decode/index.ts'
-import { Hasher } from '../../mask/replacements/hasher.ts'
-import { createWordFinder, isDistinctive, listRemoved, replaceWords } from '../../read/index.ts'
+import {
+  createWordFinder,
+  Hasher,
+  isDistinctive,
+  isRepeat,
+  listRemoved,
+  replaceWords,
+} from '../../mask/index.ts'
 import { isKeyPlace, type RulePlan } from '../plan/rule-plan.ts'
 import type { Draft, HiddenValue } from './draft.ts'
 import { JsonEdit } from './edit-json.ts'
@@ -79,8 +85,7 @@ export class CopyFinder {
   /** Returns the hidden values that a spot does not contain by chance. */
   findCertain({ part, text }: Spot): string[] {
     const origin = this.findEqual({ part, text })
-    const isWord = origin?.part !== part && text.length >= 3 && /\p{L}/u.test(text)
-    if (origin !== undefined && (isWord || isDistinctive(text))) return [text]
+    if (origin !== undefined && isRepeat(text, origin.part !== part)) return [text]
     return this.#findWords(text).filter((each) => this.findEqual({ part, text: each }))
   }
 

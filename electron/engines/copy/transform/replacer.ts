@@ -3,7 +3,7 @@
 import { type JsonNode, MASK, PayloadError, parseJsonNode } from '#broker/data'
 import { isJson } from '#broker/data/serde'
 import type { PayloadPart } from '../../decode/index.ts'
-import type { Hasher } from '../../mask/replacements/hasher.ts'
+import type { Hasher } from '../../mask/index.ts'
 import { BadRecordError } from '../source-record.ts'
 import type { Draft } from './draft.ts'
 import { mapScalars } from './edit-json.ts'

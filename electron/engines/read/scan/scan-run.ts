@@ -25,7 +25,7 @@ import {
   SchemaPreloader,
   waitForSchemas,
 } from '../../decode/index.ts'
-import { createCopyMasker } from '../../mask/mask-copies.ts'
+import { createCopyMasker } from '../../mask/index.ts'
 import { DecodedRecord } from '../decoded-record.ts'
 import { MaskedView } from '../filters/masked-view.ts'
 import { RecordMatcher } from '../filters/record-matcher.ts'
