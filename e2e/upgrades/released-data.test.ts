@@ -12,6 +12,7 @@ import { type RunningCluster, startCluster } from '#broker/launch'
 import { LATEST_TIMESTAMP } from '#broker/protocol/special-timestamps'
 import { systemRuntime } from '#broker/system'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { CopySpec } from '#contract/kafka/copy'
 import { DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/types/default-masking'
 import { ConnectionId, GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
@@ -187,59 +188,33 @@ describe('the app data of release 4e2c4201', () => {
   })
 })
 
-describe.each([
-  { commit: '92823404', clusterId: 'FPbvL3YDSf2Rt4eFZBVgvA', entryCount: 11, queryIds: ['CTAS_SPENT_1'] },
-  {
-    commit: 'c39e5ace',
-    clusterId: 'EJ5qs_djRzSikhzwX9KHxA',
-    entryCount: 15,
-    queryIds: ['CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
-  },
-  {
-    commit: '5259485f',
-    clusterId: 'DLSXxjGeTtauyfI5c3mqLQ',
-    entryCount: 22,
-    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
-  },
-  {
-    commit: '1289d5d8',
-    clusterId: 'l4iro_d0T0KkeLqdhcQjnA',
-    entryCount: 22,
-    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
-  },
-  {
-    commit: '1a961a41',
-    clusterId: 'YpNq4ylVRZCR2UcQ-kICAQ',
-    entryCount: 22,
-    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
-  },
-  {
-    commit: '86963be9',
-    clusterId: 'TQahmassTDCGvVH64rnI_g',
-    entryCount: 22,
-    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
-  },
-  {
-    commit: '8f889777',
-    clusterId: 'CoUeRsekSrCiwcKRU3TI1Q',
-    entryCount: 22,
-    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
-  },
-  {
-    commit: '0d20f7b14',
-    clusterId: 'B3OY2lFRTISieoJ7XfC8nw',
-    entryCount: 23,
-    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
-  },
-  {
-    commit: 'c3ac826d5',
-    clusterId: '6TC5oNQmTXWirg5ixGIWLA',
-    entryCount: 22,
-    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
-  },
-])('the data of release $commit', ({ commit, clusterId, entryCount, queryIds }) => {
+/** The releases from the oldest to the newest. An archive also contains the topics and queries of the earlier ones. */
+const RELEASES = [
+  { commit: '92823404', clusterId: 'FPbvL3YDSf2Rt4eFZBVgvA', entryCount: 11 },
+  { commit: 'c39e5ace', clusterId: 'EJ5qs_djRzSikhzwX9KHxA', entryCount: 15 },
+  { commit: '5259485f', clusterId: 'DLSXxjGeTtauyfI5c3mqLQ', entryCount: 22 },
+  { commit: '1289d5d8', clusterId: 'l4iro_d0T0KkeLqdhcQjnA', entryCount: 22 },
+  { commit: '1a961a41', clusterId: 'YpNq4ylVRZCR2UcQ-kICAQ', entryCount: 22 },
+  { commit: '86963be9', clusterId: 'TQahmassTDCGvVH64rnI_g', entryCount: 22 },
+  { commit: '8f889777', clusterId: 'CoUeRsekSrCiwcKRU3TI1Q', entryCount: 22 },
+  { commit: '0d20f7b14', clusterId: 'B3OY2lFRTISieoJ7XfC8nw', entryCount: 23 },
+  { commit: 'c3ac826d5', clusterId: '6TC5oNQmTXWirg5ixGIWLA', entryCount: 22 },
+  { commit: '86a2351ae', clusterId: 'eV8L4BihQKCZWLsNnBQvJg', entryCount: 22 },
+] as const
+
+type Commit = (typeof RELEASES)[number]['commit']
+const indexOf = (commit: Commit) => RELEASES.findIndex((release) => release.commit === commit)
+
+describe.each(RELEASES)('the data of release $commit', ({ commit, clusterId, entryCount }) => {
   const dataDirectory = useReleasedData(commit)
-  const hasExactCopy = !['92823404', 'c39e5ace'].includes(commit)
+  const isSince = (first: Commit) => indexOf(commit) >= indexOf(first)
+  const hasWindows = isSince('c39e5ace')
+  const hasExactCopy = isSince('5259485f')
+  const queryIds = [
+    'CTAS_SPENT_1',
+    ...(hasWindows ? ['CTAS_PER_PAGE_3'] : []),
+    ...(hasExactCopy ? ['CSAS_LOCATED_6'] : []),
+  ]
   let app: App
   let client: KafkaClient
   const readStatus = () => app.services.localCluster.status({}, CALL_CONTEXT)
@@ -258,7 +233,7 @@ describe.each([
     await app.dispose()
   })
 
-  if (['86963be9', '8f889777', '0d20f7b14', 'c3ac826d5'].includes(commit))
+  if (isSince('86963be9'))
     it('has the rule for a stuck group, and a webhook that gets the same alerts as before', async () => {
       const listing = await app.services.metrics.listAlerts(
         { connectionId: LOCAL_CONNECTION_ID },
@@ -275,7 +250,7 @@ describe.each([
       })
     })
 
-  if (['1a961a41', '86963be9', '8f889777', '0d20f7b14', 'c3ac826d5'].includes(commit))
+  if (isSince('1a961a41'))
     it("has the user's alert rule", async () => {
       const { rules } = await app.services.metrics.listAlerts(
         { connectionId: LOCAL_CONNECTION_ID },
@@ -341,7 +316,8 @@ describe.each([
     })
   }
 
-  it('continues the sums of a persistent query', async () => {
+  // The remaining tests change the data. Each has its own topics, and waits most of the time.
+  it.concurrent('continues the sums of a persistent query', async ({ expect }) => {
     const readSums = async () => Object.fromEntries((await readLines('SPENT')).map((line) => line.split(' ')))
     expect(await readSums()).toEqual({ ann: '{"CENTS":105}', bob: '{"CENTS":20}' })
     await client
@@ -358,8 +334,8 @@ describe.each([
       expect(queries).toContainEqual(expect.objectContaining({ id, state: 'RUNNING' }))
   })
 
-  if (commit !== '92823404') {
-    it('continues the windows of a query that re-keys its input', async () => {
+  if (hasWindows) {
+    it.concurrent('continues the windows of a query that re-keys its input', async ({ expect }) => {
       // The records are from 2023, so retention has removed some from the output topic. A pull query reads the state.
       const readCounts = async () => {
         const body = JSON.stringify({ ksql: 'SELECT PAGE, N FROM PER_PAGE;' })
@@ -374,7 +350,9 @@ describe.each([
       await expect.poll(readCounts).toEqual({ home: 3, cart: 1 })
     })
 
-    it('contains a config that Kafka writes differently, and the connection', async () => {
+    it.concurrent('contains a config that Kafka writes differently, and the connection', async ({
+      expect,
+    }) => {
       const [topic] = await client.admin.describeConfigs([{ type: 'topic', name: 'visits' }])
       expect(topic?.configs.find(({ name }) => name === 'min.cleanable.dirty.ratio')?.value).toBe('0.9')
       expect(await app.services.connections.list({}, CALL_CONTEXT)).toContainEqual(
@@ -384,7 +362,7 @@ describe.each([
   }
 
   if (commit === 'c39e5ace') {
-    it('contains a config that Kafka would refuse', async () => {
+    it.concurrent('contains a config that Kafka would refuse', async ({ expect }) => {
       const [broker] = await client.admin.describeConfigs([{ type: 'broker', name: '1' }])
       expect(broker?.configs.find(({ name }) => name === 'min.insync.replicas')).toMatchObject({
         value: '1',
@@ -397,7 +375,7 @@ describe.each([
   }
 
   if (hasExactCopy) {
-    it('continues the join of a stream with a table', async () => {
+    it.concurrent('continues the join of a stream with a table', async ({ expect }) => {
       expect(await readLines('located')).toEqual(['ann {"N":1,"CITY":"Gent"}'])
       await client
         .producer()
@@ -407,7 +385,7 @@ describe.each([
         .toEqual(['ann {"N":1,"CITY":"Gent"}', 'ann {"N":2,"CITY":"Gent"}'])
     })
 
-    it('contains a view and a star', async () => {
+    it.concurrent('contains a view and a star', async ({ expect }) => {
       const cents = 'field:["cents"]'
       expect(
         await app.services.views.list({ connectionId: LOCAL_CONNECTION_ID }, CALL_CONTEXT),
@@ -424,7 +402,7 @@ describe.each([
       })
     })
 
-    it('starts an exact copy, on which a group continues', async () => {
+    it.concurrent('starts an exact copy, on which a group continues', async ({ expect }) => {
       const readCopy = async () =>
         (await readFirst(app.services.localCluster.watch({}, CALL_CONTEXT))).find(
           ({ settings }) => settings.name === 'dialler from Local cluster',
@@ -433,23 +411,23 @@ describe.each([
       await expectDiallerCopy((await readCopy())?.bootstrapServers ?? '')
     })
 
-    it('starts the same copy from its file', async () => {
+    it.concurrent('starts the same copy from its file', async () => {
       const cluster = await startFromFiles({ from: path.join(dataDirectory(), '../dialler.loupe'), port: 0 })
       await expectDiallerCopy(cluster.bootstrap).finally(() => cluster.stop())
     })
   }
 
-  it('continues a connector at its offset', async () => {
+  it.concurrent('continues a connector at its offset', async ({ expect }) => {
     expect(await readLines('lines')).toEqual(['one', 'two'])
     fs.appendFileSync(path.join(dataDirectory(), 'connect/files/lines.txt'), 'three\n')
     await expect.poll(() => readLines('lines')).toEqual(['one', 'two', 'three'])
   })
 
-  it('reads the records that are only in the remote tier', async () => {
+  it.concurrent('reads the records that are only in the remote tier', async ({ expect }) => {
     expect(await readLines('archive')).toEqual(['old-1', 'old-2', 'old-3'])
   })
 
-  it('contains a stopped cluster, and restores its snapshot', async () => {
+  it.concurrent('contains a stopped cluster, and restores its snapshot', async ({ expect }) => {
     const { localCluster, jobs } = app.services
     const [, second = expect.fail('no second cluster')] = await readFirst(
       localCluster.watch({}, CALL_CONTEXT),
@@ -504,7 +482,8 @@ async function expectDiallerCopy(bootstrap: string): Promise<void> {
     clientId: 'release',
     runtime: systemRuntime,
   })
-  onTestFinished(() => client.close())
+  await using resources = new AsyncDisposableStack()
+  resources.defer(() => client.close())
   const { records } = await readTopic(client, 'lines')
   expect(records.map(({ offset, value }) => [offset, value].join(' '))).toEqual(['0 one', '1 two'])
   expect(await client.admin.listGroupOffsets(['dialler'])).toMatchObject([
@@ -545,12 +524,11 @@ async function readTopic(
   const consumer = client.consumer({ isolation })
   consumer.assign(partitions.map((partition) => ({ ...partition, offset: 'earliest' })))
   const records: ConsumerRecord[] = []
-  await expect
-    .poll(async () => {
-      records.push(...(await consumer.poll({ maxWaitMs: 100 })))
-      return logEnds.every(({ partition, offset }) => (consumer.position(topic, partition) ?? -1) >= offset)
-    })
-    .toBe(true)
+  const isAtEnd = async () => {
+    records.push(...(await consumer.poll({ maxWaitMs: 100 })))
+    return logEnds.every(({ partition, offset }) => (consumer.position(topic, partition) ?? -1) >= offset)
+  }
+  await vi.waitUntil(isAtEnd, { timeout: WAIT_TIMEOUT_MS, interval: 5 })
   await consumer.close()
   return { partitionCount: partitions.length, records }
 }
