@@ -4,7 +4,8 @@
  * cases. It finds the generated tests by their import of this file.
  */
 
-const IS_SEARCH = process.env['LOUPE_FIRST_SEED'] !== undefined
+/** True in `npm run test:search`. */
+export const IS_SEARCH = process.env['LOUPE_FIRST_SEED'] !== undefined
 const FIRST_SEED = Number(process.env['LOUPE_FIRST_SEED'] ?? 1)
 
 /** The step size for loops over cases, such as crash points. The gate tests only every tenth case. */

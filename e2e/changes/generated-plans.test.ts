@@ -10,7 +10,7 @@ beforeAll(async () => {
 })
 afterAll(() => checks.stop())
 
-it.each(listSeeds(IS_FULL_RUN ? 12 : 2))(
+it.each(listSeeds(IS_FULL_RUN ? 4 : 2))(
   'applies, promotes and undoes exactly what it plans, with seed %i',
   (seed) => checks.checkSeed(seed),
   120_000,

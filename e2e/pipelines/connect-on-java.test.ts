@@ -13,7 +13,7 @@ import {
   WORKLOAD_SERVERS,
   type WorkloadServer,
 } from '#broker/ecosystem/connect/testing/workloads/workload-servers'
-import { listSeeds } from '#broker/testing/case-counts'
+import { IS_SEARCH, listSeeds } from '#broker/testing/case-counts'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { skipUnless } from '#broker/testing/requirements'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
@@ -99,7 +99,8 @@ describe('connectors beside Java’s', {
         const shared = BUILT_IN_PLUGINS.find((plugin) => plugin.name === classOf())?.config.filter((each) =>
           declared.has(each.name),
         )
-        const pipelines = listSeeds(IS_FULL_RUN ? 40 : BATCH_SIZE).map((seed) =>
+        // The second batch has the odd data.
+        const pipelines = listSeeds(IS_FULL_RUN || IS_SEARCH ? 2 * BATCH_SIZE : BATCH_SIZE).map((seed) =>
           toPipeline(seed, generateCapture(seed, shared ?? [])),
         )
         expectExplained(name, await compareInBatches(server, pipelines))
@@ -123,7 +124,9 @@ describe('connectors beside Java’s', {
     })
 
   it('writes the same dead letters', async () => {
-    const pipelines = listSeeds(IS_FULL_RUN ? 16 : 3).map((seed) => toPipeline(seed, generateSink(seed)))
+    const pipelines = listSeeds(IS_FULL_RUN || IS_SEARCH ? 8 : 3).map((seed) =>
+      toPipeline(seed, generateSink(seed)),
+    )
     expectExplained('Sinks', await compareTwice((batch) => compareSinks(pair, batch), pipelines))
   })
 

@@ -241,7 +241,8 @@ class Week {
   }
 }
 
-it.each(listSeeds(IS_FULL_RUN ? 2 : 1))(
+// The second seed starts the cluster in the window and kills a terminal, and the third one runs it in the background.
+it.each(listSeeds(IS_FULL_RUN ? 3 : 1))(
   'keeps what a project has stored (seed %i)',
   { timeout: 20 * WAIT_TIMEOUT_MS },
   async (seed) => {

@@ -1,12 +1,14 @@
 /** A short form of the generated comparison with Apache Kafka, with fixed seeds. `npm run interop` runs the long form. */
 import path from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { pickSeed } from '#broker/testing/case-counts'
+import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { CheckFailure } from '../interop/checks.ts'
 import { CommandRunner } from '../interop/commands.ts'
 import { compareWithKafka } from '../interop/comparison/comparison-program.ts'
+import { SWEEP_SEEDS } from '../interop/comparison/run-comparison.ts'
+import { THEMES } from '../interop/comparison/themes.ts'
 import { fetchPackages, findUnavailableReason } from '../interop/toolchains.ts'
 
 const folder = createTemporaryFolder()
@@ -30,8 +32,9 @@ it(
   async () => {
     const score = await compareWithKafka(
       { brokerCount: 1, folder, commands },
-      { firstSeed: pickSeed(30), seedCount: 40 },
+      // After the sweeps, the gate runs one random sequence of each theme.
+      { firstSeed: pickSeed(SWEEP_SEEDS.length), seedCount: caseCount(10 * THEMES.length) },
     )
-    expect(score).toMatch(/^\d{4} of \d{4} equal$/)
+    expect(score).toMatch(/^\d{4,} of \d{4,} equal$/)
   },
 )

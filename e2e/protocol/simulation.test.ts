@@ -1,11 +1,12 @@
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { caseCount, listSeeds } from '#broker/testing/case-counts'
+import { IS_SEARCH, listSeeds } from '#broker/testing/case-counts'
 import { KEPT_SEEDS } from '../simulation/kept-seeds.ts'
 import { SeedRunner } from '../simulation/seed-runner.ts'
 
-const SEEDS = listSeeds(caseCount(80), KEPT_SEEDS)
+/** The gate runs the kept seeds alone. */
+const SEEDS = IS_SEARCH ? listSeeds(80) : KEPT_SEEDS
 
 const runner = new SeedRunner()
 afterAll(() => runner.close())

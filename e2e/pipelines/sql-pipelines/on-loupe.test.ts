@@ -7,7 +7,7 @@ import {
   WORKLOAD_SERVERS,
   type WorkloadServer,
 } from '#broker/ecosystem/connect/testing/workloads/workload-servers'
-import { listSeeds } from '#broker/testing/case-counts'
+import { IS_SEARCH, listSeeds } from '#broker/testing/case-counts'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { skipUnless } from '#broker/testing/requirements'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
@@ -22,8 +22,10 @@ const CONVERTERS = [
   'io.confluent.connect.protobuf.ProtobufConverter',
   'io.confluent.connect.json.JsonSchemaConverter',
 ]
-/** The snapshot of this seed takes several fetches of 10,000 rows. */
-const LARGE_SEED = 7
+/** With seed 1, these reach each server, converter, shape of the rows, sink, number of partitions and size. */
+const RELEASE_SEEDS = [4, 6, 7, 14]
+/** The snapshot of one seed in 16 takes several fetches of 10,000 rows. */
+const isLarge = (seed: number) => seed % 16 === 7
 
 const servers = new Map<string, WorkloadServer>()
 
@@ -33,7 +35,7 @@ afterAll(async () => {
   for (const server of servers.values()) await server.stop()
 })
 
-for (const seed of listSeeds(IS_FULL_RUN ? 16 : 1)) {
+for (const seed of listSeeds(1, IS_FULL_RUN ? RELEASE_SEEDS : [])) {
   const index = seed - 1
   const product = WORKLOAD_SERVERS.find(({ name }) => name === PRODUCTS[index % PRODUCTS.length])
   if (product === undefined) throw new RangeError(`The seed ${seed} has no server.`)
@@ -43,8 +45,8 @@ for (const seed of listSeeds(IS_FULL_RUN ? 16 : 1)) {
     converter: CONVERTERS[index % CONVERTERS.length] ?? null,
     isFlat: Math.floor(index / CONVERTERS.length) % 2 === 1,
     sinkVendor: index % 5 < 3 ? 'confluent' : 'debezium',
-    rowCount: seed === LARGE_SEED ? 12_000 : 40,
-    stepCount: IS_FULL_RUN ? 6 : 3,
+    rowCount: isLarge(seed) ? 12_000 : 40,
+    stepCount: IS_FULL_RUN || IS_SEARCH ? 6 : 3,
   }
   const partitionCount = index % 3 === 1 ? 3 : 1
   const choices = [
