@@ -4,9 +4,10 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
-import { skipUnless } from '#broker/testing/requirements'
+import { REQUIRES_LINUX, skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import packageJson from '../../package.json' with { type: 'json' }
+import { testLauncher } from './launcher-cases.ts'
 import { repositoryRoot, UserProject } from './user-project.ts'
 
 const MAX_PACKED_BYTES = 30e6
@@ -77,6 +78,8 @@ describe('the tarball', REQUIRES_POSIX, () => {
       })
       .toMatch(/true/)
   })
+
+  describe('loupe app', REQUIRES_LINUX, () => testLauncher(() => project))
 
   if (!IS_FULL_RUN) return
 

@@ -149,7 +149,7 @@ def test_last(client): pass`,
   it('runs the asyncio example, and cancels its waits', needs('python3 -m ensurepip --version'), async () => {
     const output = await project.run(`python3 -m venv asyncio-venv
     asyncio-venv/bin/pip install archives/*.whl aiokafka==0.15.0 pytest==9.2.0 pytest-asyncio==1.5.0 pytest-repeat==0.9.4
-    cp "$ROOT/e2e/wire/python/awaited_waits.py" asyncio/test_awaited_waits.py
+    cp "$ROOT/e2e/clients/python/awaited_waits.py" asyncio/test_awaited_waits.py
     cd asyncio; ../asyncio-venv/bin/pytest --count ${REPEATS}`)
     expect(output).toContain(`${7 * REPEATS} passed`)
   })

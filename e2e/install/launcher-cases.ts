@@ -2,13 +2,13 @@
 import fs from 'node:fs'
 import http from 'node:http'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { REQUIRES_LINUX, skipUnless } from '#broker/testing/requirements'
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { skipUnless } from '#broker/testing/requirements'
 import packageJson from '../../package.json' with { type: 'json' }
 import { findElectronRuntime } from '../../scripts/test-runner/test-tools.ts'
 import { adaptBuild, hasOldElectron } from '../old-runtimes/adapt-build.ts'
 import { openDisplay } from '../ui/display.ts'
-import { UserProject } from './user-project.ts'
+import type { UserProject } from './user-project.ts'
 
 const NOBODY = 65_534
 const user = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {}
@@ -16,16 +16,15 @@ const user = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {}
 const electron = findElectronRuntime()
 const REQUIRES_ELECTRON = skipUnless(electron.path !== null, electron.reason ?? '')
 
-describe('loupe app', REQUIRES_LINUX, () => {
+/** Defines the tests. `getProject` returns a project that has installed the tarball. */
+export function testLauncher(getProject: () => UserProject): void {
   let project: UserProject
   beforeAll(async () => {
-    project = new UserProject()
-    await project.installTarball()
+    project = getProject()
     project.write('bin/xdg-open', '#!/bin/sh', 0o755)
     // The user may not be allowed to read the folder of root's Node.
     fs.copyFileSync(await project.run(['node', '-p', 'process.execPath']), `${project.folder}/bin/node`)
   })
-  afterAll(() => project.remove())
 
   function startApp(env: NodeJS.ProcessEnv) {
     const home = fs.mkdtempSync(path.join(project.parentFolder, 'home-'))
@@ -145,4 +144,4 @@ describe('loupe app', REQUIRES_LINUX, () => {
       },
     )
   })
-})
+}
