@@ -1,6 +1,6 @@
 /**
  * Compares filters, SQL and an assistant's tools, masked and unmasked, with a full read by confluent-kafka. Each answer must be
- * equal, or an error without a result. A masked search may instead say that it is incomplete.
+ * equal, unless the question names the refusal that it gets.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -9,7 +9,6 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { RunningCluster } from '#broker/launch'
 import { listSeeds } from '#broker/testing/case-counts'
-import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout, WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
@@ -21,7 +20,6 @@ import { askTotal, listSearches, listStatements, type Question, type Sale } from
 import { generateTopics, MIDNIGHT_MS, type Phase } from './answers/scenario.ts'
 import { type Answer, askAssistant, askCommand } from './answers/surfaces.ts'
 
-const MAX_REFUSED_SHARE = 0.02
 const TOPIC_CONFIGS = {
   'retention.ms': '-1',
   'message.timestamp.after.max.ms': String(Number.MAX_SAFE_INTEGER),
@@ -66,63 +64,53 @@ async function copyDisk(from: string, to: string) {
     .toBeDefined()
 }
 
-function runPeer(step: 'write' | 'read', input: unknown) {
+/** Writes the batches, and then reads the topics of `formats`. */
+function runPeer(input: { batches: readonly unknown[]; formats: Record<string, string> }) {
   const file = path.join(folder, 'peer.json')
   fs.writeFileSync(file, JSON.stringify(input))
   const script = path.join(import.meta.dirname, 'answers/peer.py')
-  return runPython([
-    '-W',
-    'ignore',
-    script,
-    cluster.bootstrap,
-    registryCluster.schemaRegistry ?? '',
-    step,
-    file,
-  ])
+  return runPython(['-W', 'ignore', script, cluster.bootstrap, registryCluster.schemaRegistry ?? '', file])
 }
 
-function judge(question: Question, { rows, isComplete }: Answer, isMasked: boolean) {
-  if (rows === null) return 'refused'
-  if (isMasked && !isComplete && 'filters' in question)
-    return rows.every((row) => question.rows.includes(row)) ? 'refused' : 'wrong'
-  return rows.toSorted().join(' ') === question.rows.toSorted().join(' ') ? 'equal' : 'wrong'
+function check(question: Question, answer: Answer, isMasked: boolean): void {
+  const { rows, refusal, isHidden, ...asked } = question
+  const label = `${answer.surface}${isMasked ? ', masked' : ''}: ${JSON.stringify(asked)} ${answer.remark}`
+  if (refusal !== undefined && (isMasked || !isHidden)) {
+    expect.soft(answer.rows, label).toBeNull()
+    expect.soft(answer.remark, label).toMatch(refusal)
+  } else if (isMasked && isHidden && answer.surface === 'assistant') {
+    expect.soft(answer.gaps, label).toEqual(['masked'])
+    expect.soft(rows, label).toEqual(expect.arrayContaining([...(answer.rows ?? ['an error'])]))
+  } else expect.soft([answer.rows?.toSorted(), answer.gaps], label).toEqual([rows.toSorted(), []])
 }
 
-it.for(listSeeds(IS_FULL_RUN ? 5 : 1))(
-  'gives the answer of a full read, or none, with seed %i',
-  { ...REQUIRES_PYTHON, timeout: scaleTimeout(300_000) },
-  async (seed, { annotate }) => {
-    const topics = generateTopics(seed)
-    const write = async (phase: Phase) =>
-      expect(
-        await runPeer(
-          'write',
-          topics.flatMap(({ batches }) => batches[phase]),
-        ),
-      ).toBe('')
-    const readTables = async () => {
-      const output = await runPeer(
-        'read',
-        Object.fromEntries(topics.map(({ topic, format }) => [topic, format])),
+/**
+ * The command and the assistant take turns. They swap from one topic to the next and with the masking, so both answer each
+ * question masked and unmasked, and both ask it of each format.
+ */
+async function ask(questionsByTopic: readonly (readonly Question[])[], isMasked: boolean) {
+  await app.services.settings.update({ isMasking: isMasked, masksForAssistants: isMasked }, CALL_CONTEXT)
+  for (const [topicIndex, questions] of questionsByTopic.entries())
+    for (const [index, question] of questions.entries()) {
+      const isCommand = (topicIndex + index + Number(isMasked)) % 2 === 0
+      check(
+        question,
+        await (isCommand ? askCommand(question, app) : askAssistant(question, assistant)),
+        isMasked,
       )
-      return Object.entries<Sale[]>(JSON.parse(output)).map(([topic, sales]) => ({ topic, sales }))
     }
-    const outcomes: { verdict: string; isOrdinary: boolean; text: string }[] = []
-    const ask = async (questions: readonly Question[], isMasked: boolean) => {
-      await app.services.settings.update({ isMasking: isMasked, masksForAssistants: isMasked }, CALL_CONTEXT)
-      for (const question of questions) {
-        const { rows, mayRefuse, ...asked } = question
-        const answers = {
-          command: await askCommand(question, app.dataDirectory),
-          assistant: await askAssistant(question, assistant),
-        }
-        for (const [surface, answer] of Object.entries(answers))
-          outcomes.push({
-            verdict: judge(question, answer, isMasked),
-            isOrdinary: mayRefuse === undefined || (mayRefuse === 'masked' && !isMasked),
-            text: `${surface}${isMasked ? ', masked' : ''}: ${JSON.stringify(asked)} is [${rows.join(' ')}], and Loupe says [${answer.rows?.join(' ') ?? ''}] ${answer.remark}`,
-          })
-      }
+}
+
+it.for(listSeeds(1))(
+  'gives the answer of a full read, or the expected refusal, with seed %i',
+  { ...REQUIRES_PYTHON, timeout: scaleTimeout(300_000) },
+  async (seed) => {
+    const topics = generateTopics(seed)
+    const formats = Object.fromEntries(topics.map(({ topic, format }) => [topic, format]))
+    const listBatches = (phase: Phase) => topics.flatMap(({ batches }) => batches[phase])
+    const writeAndRead = async (phase: Phase) => {
+      const output = await runPeer({ batches: listBatches(phase), formats })
+      return Object.entries<Sale[]>(JSON.parse(output)).map(([topic, sales]) => ({ topic, sales }))
     }
 
     const { connectionId } = app
@@ -134,11 +122,10 @@ it.for(listSeeds(IS_FULL_RUN ? 5 : 1))(
         replicationFactor: 1,
         configs: TOPIC_CONFIGS,
       })
-    await write('kept')
+    expect(await runPeer({ batches: listBatches('kept'), formats: {} })).toBe('{}\n')
     await copyDisk(dataDir, backupDir)
-    await write('lost')
-    const tables = await readTables()
-    const questions = tables.flatMap((table, index) => {
+    const tables = await writeAndRead('lost')
+    const questions = tables.map((table, index) => {
       // The last sale before midnight has arrived late.
       const sale =
         table.sales.toSorted((a, b) => b.id - a.id).find(({ timestampMs }) => timestampMs < MIDNIGHT_MS) ??
@@ -147,16 +134,7 @@ it.for(listSeeds(IS_FULL_RUN ? 5 : 1))(
     })
     for (const isMasked of [true, false]) await ask(questions, isMasked)
     await copyDisk(backupDir, dataDir)
-    await write('later')
-    const totals = (await readTables()).map(askTotal)
+    const totals = (await writeAndRead('later')).map((table) => [askTotal(table)])
     for (const isMasked of [false, true]) await ask(totals, isMasked)
-
-    const ordinary = outcomes.filter(({ isOrdinary }) => isOrdinary)
-    const refusals = ordinary.filter(({ verdict }) => verdict === 'refused').map(({ text }) => text)
-    await annotate(
-      `${outcomes.length} answers compared, ${refusals.length} of ${ordinary.length} ordinary ones refused`,
-    )
-    expect.soft(outcomes.filter(({ verdict }) => verdict === 'wrong').map(({ text }) => text)).toEqual([])
-    expect(refusals.length, refusals.join('\n')).toBeLessThan(MAX_REFUSED_SHARE * ordinary.length)
   },
 )

@@ -1,6 +1,6 @@
 """Writes and reads the topics of `answers.test.ts` with confluent-kafka, as the applications of a user do.
 
-`BOOTSTRAP REGISTRY write FILE` writes the batches of a JSON file. `BOOTSTRAP REGISTRY read FILE` prints all records of its topics,
+`BOOTSTRAP REGISTRY FILE` writes the `batches` of a JSON file. It then prints all records of the topics in `formats`,
 as a consumer with the latest schema sees them.
 """
 import json, sys, uuid
@@ -12,7 +12,7 @@ from confluent_kafka.schema_registry.protobuf import ProtobufDeserializer, Proto
 from confluent_kafka.serialization import SerializationContext
 from google.protobuf import any_pb2, descriptor_pb2, descriptor_pool, message_factory
 
-_, bootstrap, url, step, file = sys.argv
+_, bootstrap, url, file = sys.argv
 assert bootstrap and url
 config, registry = {"bootstrap.servers": bootstrap, "log_level": 3}, SchemaRegistryClient({"url": url})
 Field = descriptor_pb2.FieldDescriptorProto
@@ -133,4 +133,6 @@ def read(formats):
     print(json.dumps(records))
 
 
-{"write": write, "read": read}[step](json.load(open(file)))
+task = json.load(open(file))
+write(task["batches"])
+read(task["formats"])

@@ -29,8 +29,10 @@ export interface Search {
 export type Question = ({ readonly sql: string } | Search) & {
   /** The cells of each row, joined with commas, in any order. A search has the partition and the offset of each match. */
   readonly rows: readonly string[]
-  /** When a refusal does not count against Loupe: the question has no single meaning, or it needs a hidden value. */
-  readonly mayRefuse?: 'always' | 'masked'
+  /** True if the question can need a value that masking hides. The masked search of an assistant then says that it is incomplete. */
+  readonly isHidden?: true
+  /** What the error of a statement must name. A statement with `isHidden` fails only while masking is on. */
+  readonly refusal?: RegExp
 }
 
 interface Table {
@@ -75,14 +77,18 @@ export function listStatements(table: Table, sale: Sale, other: Table): Question
     ),
     ask('SELECT max(details.fee) FROM t', Math.max(...sales.map(feeOf))),
     ask('SELECT sum(part) FROM (SELECT unnest(parts) AS part FROM t)', sum(sales.flatMap(partsOf))),
-    { ...ask('SELECT sum(parts::INTEGER) FROM t', sum(sales.flatMap(partsOf))), mayRefuse: 'always' },
+    { ...ask('SELECT sum(parts::INTEGER) FROM t', sum(sales.flatMap(partsOf))), refusal: /parts.*unnest/ },
     ask(`SELECT id FROM t WHERE voucher.code = '${sale.voucher.code}'`, sale.id),
     ask('SELECT count(DISTINCT email) FROM t', new Set(sales.map(({ email }) => email)).size),
     ask(
       `SELECT count(*) FROM t a JOIN (SELECT DISTINCT email FROM "${other.topic}") b ON a.email = b.email`,
       sales.filter(({ email }) => otherEmails.has(email)).length,
     ),
-    { ...countWhere(`email = '${sale.email}'`, ({ email }) => email === sale.email), mayRefuse: 'masked' },
+    {
+      ...countWhere(`email = '${sale.email}'`, ({ email }) => email === sale.email),
+      isHidden: true,
+      refusal: /Masking.*email/,
+    },
   ]
 }
 
@@ -106,8 +112,8 @@ export function listSearches({ topic, sales }: Table, sale: Sale): Question[] {
     searchOwn(['quantity < 2'], ({ quantity }) => quantity !== undefined && quantity < 2),
     searchOwn(['details.fee > 20'], (each) => feeOf(each) > 20),
     searchOwn([`parts = ${part}`], (each) => partsOf(each).includes(part)),
-    { ...search([sale.ref], ({ ref }) => ref === sale.ref), mayRefuse: 'masked' },
-    { ...search([sale.voucher.code], ({ id }) => id === sale.id), mayRefuse: 'masked' },
-    { ...search([`email = ${sale.email}`], ({ email }) => email === sale.email), mayRefuse: 'masked' },
+    { ...search([sale.ref], ({ ref }) => ref === sale.ref), isHidden: true },
+    { ...search([sale.voucher.code], ({ id }) => id === sale.id), isHidden: true },
+    { ...search([`email = ${sale.email}`], ({ email }) => email === sale.email), isHidden: true },
   ]
 }

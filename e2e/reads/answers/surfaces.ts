@@ -1,34 +1,36 @@
 /** Asks a question with the command and as an assistant. Both reach the running app, and therefore its snapshots. */
 import type { Client } from '@modelcontextprotocol/client'
-import { runInProcess } from '../../../electron/testing/run-in-process.ts'
+import { expect } from 'vitest'
+import type { Caveat, CaveatCode } from '#contract/caveat'
+import type { SqlFixture } from '../../../electron/testing/sql-fixture.ts'
 import type { Question, Search } from './questions.ts'
 
-export const CONNECTION_NAME = 'Shop'
+const CONNECTION_NAME = 'Shop'
 const MAX_PAGES = 50
 
 export interface Answer {
+  readonly surface: 'command' | 'assistant'
   /** Null for an error without a result. */
   readonly rows: readonly string[] | null
-  readonly isComplete: boolean
+  /** Why the rows are incomplete. */
+  readonly gaps: readonly CaveatCode[]
   /** What Loupe has said beside the rows. */
   readonly remark: string
 }
 
-export async function askCommand(question: Question, dataDirectory: string): Promise<Answer> {
+export async function askCommand(question: Question, app: SqlFixture): Promise<Answer> {
   const args =
     'sql' in question ? ['sql', question.sql, '--format', 'csv', '--no-header'] : toConsumeArguments(question)
-  const { exitCode, stdout, stderr } = await runInProcess([
-    ...args,
-    '-c',
-    CONNECTION_NAME,
-    '--data-dir',
-    dataDirectory,
-  ])
-  const rows = stdout.split(/\r?\n/).filter(Boolean)
-  return { rows: exitCode !== 0 && stdout === '' ? null : rows, isComplete: exitCode === 0, remark: stderr }
+  const { status, stdout, stderr, caveats } = await app.command(args)
+  const hasFailed = status !== 0 && stdout === '' && caveats.length === 0
+  const rows = hasFailed ? null : stdout.split(/\r?\n/).filter(Boolean)
+  const gaps = listGaps(caveats)
+  if (!hasFailed && gaps.length === 0) expect(status, stderr).toBe(0)
+  return { surface: 'command', rows, gaps, remark: stderr }
 }
 
 export async function askAssistant(question: Question, assistant: Client): Promise<Answer> {
+  const surface = 'assistant'
   const call = async (name: string, input: object) => {
     const { content } = await assistant.callTool({
       name,
@@ -38,20 +40,26 @@ export async function askAssistant(question: Question, assistant: Client): Promi
     return { ...result, remark: JSON.stringify(result.error ?? result.caveats) }
   }
   if ('sql' in question) {
-    const { rows, remark } = await call('run_sql', { query: question.sql })
-    return { rows: rows?.map(String) ?? null, isComplete: true, remark }
+    const { rows, caveats, remark } = await call('run_sql', { query: question.sql })
+    return { surface, rows: rows?.map(String) ?? null, gaps: listGaps(caveats), remark }
   }
   const { topic, filters, from, to } = question
   const rows: string[] = []
   let cursor: string | undefined
   for (let pageCount = 1; ; pageCount += 1) {
     const page = await call('search_records', { topic, filters, from, to, cursor, limit: 200 })
-    if (page.records === undefined) return { rows: null, isComplete: false, remark: page.remark }
+    if (page.records === undefined) return { surface, rows: null, gaps: [], remark: page.remark }
     for (const { partition, offset } of page.records) rows.push(`${partition},${offset}`)
     cursor = page.nextCursor
-    if (cursor === undefined || pageCount === MAX_PAGES)
-      return { rows, isComplete: page.isComplete, remark: page.remark }
+    if (cursor !== undefined && pageCount < MAX_PAGES) continue
+    const gaps = listGaps(page.caveats)
+    expect(page.isComplete, page.remark).toBe(gaps.length === 0)
+    return { surface, rows, gaps, remark: page.remark }
   }
+}
+
+function listGaps(caveats: readonly Caveat[] = []): CaveatCode[] {
+  return [...new Set(caveats.flatMap(({ code, effect }) => (effect === 'incomplete' ? code : [])))]
 }
 
 function toConsumeArguments({ topic, filters, from, to }: Search): string[] {
