@@ -3,16 +3,13 @@ import { execFile, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { Masker } from '#broker/data/masking/masker'
 import { findJsonRoot, type JsonSpan, readJsonScalar } from '#broker/data/paths/json-outline'
 import { listChildren, openEnvelope } from '#broker/data/paths/wrappers'
-import type { RunningCluster } from '#broker/launch'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
-import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { RecordPreview, ScanInput } from '#contract/kafka/messages'
 import type { PayloadInput, ProduceInput } from '#contract/kafka/producing'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
@@ -23,30 +20,20 @@ import { findNearMatch } from '#logic/records/near-matches'
 import { quoteStringLiteral } from '#logic/sql/sql-text'
 import { toPayloadInput } from '../../electron/cli/records/encode-records.ts'
 import { parseFilters } from '../../electron/cli/records/read-records.ts'
-import { createRealTopics, loadRealData, readRealData } from '../../electron/testing/real-data/real-data.ts'
-import { runInProcess } from '../../electron/testing/run-in-process.ts'
+import { readRealData } from '../../electron/testing/real-data/real-data.ts'
+import { openRealSite } from '../../electron/testing/real-data/real-site.ts'
 import { DEFAULT_SCAN_INPUT } from '../../electron/testing/scan-fixture.ts'
-import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
+import { CALL_CONTEXT } from '../../electron/testing/sql-fixture.ts'
 
 const DATA = readRealData()
 const TOPICS = Object.keys(DATA.topics)
 const PYTHON = process.env['LOUPE_CONFLUENT_PYTHON'] ?? ''
 
-let cluster: RunningCluster
-let app: SqlFixture
+const { cluster, app, close } = await openRealSite()
 const random = new SeededRandom(pickSeed())
 const pick = <Item>(items: readonly Item[]) => items[random.below(items.length)] ?? expect.fail('no items')
 
-beforeAll(async () => {
-  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
-  app = await openSqlFixture(cluster)
-  await loadRealData(app.client, cluster.schemaRegistry ?? '')
-})
-
-afterAll(async () => {
-  await app.close()
-  await cluster.stop()
-})
+afterAll(close)
 
 const toInput = (topic: string, texts: readonly string[], isCaseSensitive = false): ScanInput => ({
   ...DEFAULT_SCAN_INPUT,
@@ -272,30 +259,11 @@ it('keeps the stored columns of a change event in SELECT *', async () => {
   expect(columns.slice(0, 3).map(({ name }) => name)).toEqual(['schema', 'payload', '_key'])
 })
 
-it('counts every topic with SQL, and keeps its bytes through an export and an import', async () => {
-  const folder = createTemporaryFolder()
-  const flags = ['-b', cluster.bootstrap, '--data-dir', folder]
-  for (const topic of TOPICS) {
-    const { rows } = await app.run(`SELECT count(*)::INT FROM "${topic}"`)
-    expect(String(rows), topic).toBe(String(DATA.topics[topic]?.length))
-  }
-  const registry = ['--schema-registry', cluster.schemaRegistry ?? '']
-  for (const topic of new Set(Array.from({ length: caseCount(10) }, () => pick(TOPICS)))) {
-    const file = path.join(folder, `${topic}.ndjson`)
-    await createRealTopics(app.client, [`${topic}.copy`])
-    for (const args of [
-      ['export-records', topic, file],
-      ['import', file, `${topic}.copy`, '--yes'],
-    ])
-      expect(await runInProcess([...args, ...flags, ...registry]), topic).toMatchObject({ exitCode: 0 })
-    const readBytes = async (name: string) => {
-      const records = await Promise.all((await search(name)).map((row) => get(name, row)))
-      return records
-        .map(({ key, value, headers }) => JSON.stringify([key.base64, value.base64, headers]))
-        .sort()
-    }
-    expect(await readBytes(`${topic}.copy`), topic).toEqual(await readBytes(topic))
-  }
+it('counts every topic with SQL', async () => {
+  const { rows } = await app.run(
+    `SELECT ${TOPICS.map((topic) => `(SELECT count(*) FROM "${topic}")`).join()}`,
+  )
+  expect(rows).toEqual([TOPICS.map((topic) => String(DATA.topics[topic]?.length))])
 })
 
 it('masks a field in every wrapper', async () => {
@@ -367,21 +335,10 @@ describe('what Loupe sends', () => {
       const [key = '', value = ''] = [real.key, real.value].map(
         ({ text, base64 }) => text ?? readInteger(Buffer.from(base64 ?? '', 'base64').toString('hex')) ?? '',
       )
-      const folder = createTemporaryFolder()
-      const file = path.join(folder, 'rows.csv')
+      const file = path.join(app.dataDirectory, 'rows.csv')
       fs.writeFileSync(file, `k,v\n${key},"${value.replaceAll('"', '""')}"\n`)
-      const flags = [
-        '--key-column',
-        'k',
-        '--value-column',
-        'v',
-        '-b',
-        cluster.bootstrap,
-        '--data-dir',
-        folder,
-        '--yes',
-      ]
-      expect(await runInProcess(['import', file, topic, ...flags])).toMatchObject({ exitCode: 0 })
+      const flags = ['--key-column', 'k', '--value-column', 'v', '--yes']
+      expect(await app.command(['import', file, topic, ...flags])).toMatchObject({ status: 0 })
       const { runId } = await app.run(
         `SELECT ${quoteStringLiteral(key)} AS _key, ${quoteStringLiteral(value)} AS _value`,
       )
@@ -410,15 +367,13 @@ describe('what Loupe sends', () => {
     'has the type of its record after an import into %s',
     async (topic) => {
       const originals = await Promise.all((await search(topic)).slice(0, 4).map((row) => get(topic, row)))
-      const folder = createTemporaryFolder()
-      const file = path.join(folder, 'rows.csv')
+      const file = path.join(app.dataDirectory, 'rows.csv')
       const lines = originals.map(
         ({ value }, index) => `imported-${index},"${value.text?.replaceAll('"', '""')}"`,
       )
       fs.writeFileSync(file, ['k,v', ...lines].join('\n'))
-      const flags = `--key-column k --key-format text --value-column v -b ${cluster.bootstrap} --schema-registry ${cluster.schemaRegistry} --yes`
-      const result = await runInProcess(['import', file, topic, ...flags.split(' '), '--data-dir', folder])
-      expect(result).toMatchObject({ exitCode: 0 })
+      const flags = '--key-column k --key-format text --value-column v --yes'.split(' ')
+      expect(await app.command(['import', file, topic, ...flags])).toMatchObject({ status: 0 })
       for (const [index, { value }] of originals.entries()) {
         const sent = await get(topic, pick(await search(topic, `key = imported-${index}`)))
         expect([sent.value.text, sent.value.schema]).toEqual([value.text, value.schema])

@@ -132,7 +132,8 @@ async function runPipeline(seed: number, random: SeededRandom) {
   return { ...pipeline, source, target, dlq, waitForSink, stop }
 }
 
-it.for(listSeeds(IS_FULL_RUN ? 14 : 3))(
+// Seven seeds reach each way to delete, each converter and each number of tables.
+it.for(listSeeds(IS_FULL_RUN ? 7 : 3))(
   'has the rows of the source, or said why not, seed %i',
   TEST,
   async (seed) => {

@@ -21,19 +21,17 @@ import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { toPayloadInput } from '../../electron/cli/records/encode-records.ts'
 import { produceTextRecords } from '../../electron/cli/records/text-records.ts'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
-import { runInProcess } from '../../electron/testing/run-in-process.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
 import { PYTHON, runJava, runPython } from '../clients/external-clients.ts'
 import { startMirror } from '../copies/mirror-process.ts'
 import {
-  generateScenario,
   isExpired,
   isOutdated,
   type Scenario,
+  selectScenarios,
   type TestRecord,
 } from './write-guarantees/scenario.ts'
 
-const CASES_PER_WAY = 8
 const HAS_JUDGES =
   PYTHON !== '' &&
   process.env['LOUPE_KAFKA_CLASSPATH'] !== undefined &&
@@ -60,7 +58,6 @@ const save = (name: string, text: string) => {
   fs.writeFileSync(path.join(folder, name), text)
   return path.join(folder, name)
 }
-const address = () => ['-b', cluster.bootstrap, '--schema-registry', cluster.schemaRegistry ?? '']
 const runPeer = (step: string, input: unknown, { bootstrap, schemaRegistry }: Site = cluster) =>
   runPython([
     '-W',
@@ -75,11 +72,13 @@ const toText = ({ value }: TestRecord) => value && JSON.stringify(value)
 const listRuleFlags = ({ rule }: Scenario) => (rule === null ? [] : [`--${rule}`, 'email'])
 
 /** Returns true if the command has refused. */
-async function isRefused(...args: string[]): Promise<boolean> {
-  const { exitCode, stderr } = await runInProcess([...args, ...address(), '--data-dir', folder])
-  expect([0, 3], `${args.join(' ')}: ${stderr}`).toContain(exitCode)
-  return exitCode === 3
+async function isRefusedWith(input: string, ...args: string[]): Promise<boolean> {
+  const { status, stderr } = await app.command(args, input)
+  expect([0, 3], `${args.join(' ')}: ${stderr}`).toContain(status)
+  return status === 3
 }
+
+const isRefused = (...args: string[]) => isRefusedWith('', ...args)
 
 const catchRefusal = (write: Promise<unknown>) =>
   write.then(
@@ -87,10 +86,14 @@ const catchRefusal = (write: Promise<unknown>) =>
     (error: unknown) => listChoices(error).length > 0 || expect.fail(String(error)),
   )
 
+type Origin = 'source' | 'dlq'
+
 interface Way {
   /** `typed`: the user gives the timestamp to a new value. `stored`: it is the time of an old record. `letter`: Loupe handles an old one itself. */
   readonly time: 'now' | 'typed' | 'stored' | 'letter'
   readonly hasRules?: boolean
+  /** The topic beside the target from which it takes the records. */
+  readonly origin?: Origin
   /** Returns true after a refusal. */
   readonly write: (scenario: Scenario) => Promise<boolean>
 }
@@ -98,12 +101,10 @@ interface Way {
 const WAYS: Readonly<Record<string, Way>> = {
   produce: {
     time: 'typed',
-    write: async ({ topic, input }) => {
+    write: ({ topic, input }) => {
       const flags = ['-K', '|', '--tombstones', '--timestamp', String(input[0]?.timestampMs), '--yes']
       const lines = input.map((record) => `${record.key}|${toText(record) ?? ''}\n`).join('')
-      const { status, stderr } = await loupe.run(['produce', topic, ...flags, ...address()], lines)
-      expect([0, 3], stderr).toContain(status)
-      return status === 3
+      return isRefusedWith(lines, 'produce', topic, ...flags)
     },
   },
   files: {
@@ -182,6 +183,7 @@ const WAYS: Readonly<Record<string, Way>> = {
   },
   restore: {
     time: 'stored',
+    origin: 'source',
     hasRules: true,
     write: async (scenario) => {
       const file = path.join(folder, `${randomUUID()}.ndjson`)
@@ -191,12 +193,14 @@ const WAYS: Readonly<Record<string, Way>> = {
   },
   copy: {
     time: 'stored',
+    origin: 'source',
     hasRules: true,
     write: (scenario) =>
       isRefused('copy', `${scenario.topic}.source`, scenario.topic, ...listRuleFlags(scenario), '--yes'),
   },
   letters: {
     time: 'letter',
+    origin: 'dlq',
     write: ({ topic }) => isRefused('dead-letters', 'send-back', `${topic}.dlq`, '--yes'),
   },
   query: {
@@ -217,7 +221,9 @@ const WAYS: Readonly<Record<string, Way>> = {
   },
 }
 
-async function createTopics(scenarios: readonly Scenario[]): Promise<void> {
+async function createTopics(
+  scenarios: readonly (Scenario & { origin: Origin | undefined })[],
+): Promise<void> {
   const { admin } = app.client
   const describe = (name: string, partitionCount: number, configs: Record<string, string>) => ({
     name,
@@ -226,10 +232,9 @@ async function createTopics(scenarios: readonly Scenario[]): Promise<void> {
     configs: new Map(Object.entries(configs)),
   })
   await admin.createTopics(
-    scenarios.flatMap(({ topic, formerCount, partitionCount, policy, retentionMs }) => [
+    scenarios.flatMap(({ topic, formerCount, partitionCount, policy, retentionMs, origin }) => [
       describe(topic, formerCount, { 'cleanup.policy': policy, 'retention.ms': String(retentionMs) }),
-      describe(`${topic}.source`, 3, { 'retention.ms': '-1' }),
-      describe(`${topic}.dlq`, 1, { 'retention.ms': '-1' }),
+      ...(origin ? [describe(`${topic}.${origin}`, origin === 'dlq' ? 1 : 3, { 'retention.ms': '-1' })] : []),
       describe(`${topic}.places`, partitionCount, { 'retention.ms': '-1' }),
     ]),
   )
@@ -241,30 +246,37 @@ async function createTopics(scenarios: readonly Scenario[]): Promise<void> {
   ).toBe('')
   const grown = scenarios.filter(({ formerCount, partitionCount }) => formerCount < partitionCount)
   await Promise.all(grown.map(({ topic, partitionCount }) => admin.createPartitions(topic, partitionCount)))
-  const batches = scenarios.flatMap((each, index) => [
-    { ...each, records: each.currentRecords },
-    {
-      ...each,
-      topic: `${each.topic}.dlq`,
-      subjectTopic: each.topic,
-      records: each.input.map((record) => ({
-        ...record,
-        headers: { 'original.topic': each.topic, 'error.class': 'Timeout' },
-      })),
-    },
-    { ...each, topic: `${each.topic}.places`, format: 'json', records: each.input },
-    {
-      ...each,
-      topic: `${each.topic}.source`,
-      partitioner: 'murmur2_random',
-      format: each.format !== 'envelope' && index % 2 === 0 ? 'json' : each.format,
-      records: each.input,
-    },
-  ])
+  const batches = scenarios.flatMap((each, index) => {
+    const origins = {
+      dlq: {
+        subjectTopic: each.topic,
+        records: each.input.map((record) => ({
+          ...record,
+          headers: { 'original.topic': each.topic, 'error.class': 'Timeout' },
+        })),
+      },
+      source: {
+        partitioner: 'murmur2_random',
+        format: each.format !== 'envelope' && index % 2 === 0 ? 'json' : each.format,
+        records: each.input,
+      },
+    }
+    return [
+      { ...each, records: each.currentRecords },
+      { ...each, topic: `${each.topic}.places`, format: 'json', records: each.input },
+      ...(each.origin ? [{ ...each, topic: `${each.topic}.${each.origin}`, ...origins[each.origin] }] : []),
+    ]
+  })
   expect(await runPeer('write', batches)).toBe('')
 }
 
 type ReadRecord = TestRecord & { readonly partition: number }
+
+function wouldHarm({ time }: Way, scenario: Scenario): boolean {
+  return (
+    (['typed', 'stored'].includes(time) && isExpired(scenario)) || (time === 'stored' && isOutdated(scenario))
+  )
+}
 
 function judge(
   scenario: Scenario,
@@ -282,13 +294,10 @@ function judge(
     (value === null || scenario.policy.includes('compact')) &&
     currentRecords.some((each) => each.key === key)
   const input = scenario.input.filter((record) => !isLeftOut(record))
-  const wouldHarm =
-    (['typed', 'stored'].includes(way.time) && isExpired(scenario)) ||
-    (way.time === 'stored' && isOutdated(scenario))
   expect(
     wasRefused,
     'refuses if retention would delete a record (Kept), or it would replace a newer one (Current)',
-  ).toBe(wouldHarm)
+  ).toBe(wouldHarm(way, scenario))
   if (wasRefused) return expect(records).toHaveLength(formerRecords.length + currentRecords.length)
   const open = ({ value }: ReadRecord) =>
     format === 'envelope' && value ? Reflect.get(value, 'payload') : value
@@ -330,13 +339,11 @@ const OPTIONS = {
 it('keeps the six guarantees on each way of writing to a topic', OPTIONS, async () => {
   const random = new SeededRandom(pickSeed())
   const cases = Object.entries(WAYS).flatMap(([name, way]) =>
-    Array.from({ length: CASES_PER_WAY }, (_, index) => ({
-      way,
-      wasRefused: false,
-      scenario: generateScenario(random, `${name}-${100 + index}`, Date.now()),
-    })),
+    selectScenarios(random, { prefix: name, isRefused: (scenario) => wouldHarm(way, scenario) }).map(
+      (scenario) => ({ way, wasRefused: false, scenario }),
+    ),
   )
-  await createTopics(cases.map(({ scenario }) => scenario))
+  await createTopics(cases.map(({ scenario, way }) => ({ ...scenario, origin: way.origin })))
   for (const each of cases) each.wasRefused = await each.way.write(each.scenario)
   const formats = cases.flatMap(({ scenario: { topic, format } }) => [
     [topic, format],
@@ -357,6 +364,8 @@ it('keeps the six guarantees on each way of writing to a topic', OPTIONS, async 
         topic,
         '-e',
         '-q',
+        '-X',
+        'fetch.wait.max.ms=10',
         '-f',
         '%k %h %s\n',
       ])
@@ -377,10 +386,8 @@ it('keeps the six guarantees on each way of writing to a topic', OPTIONS, async 
 
 it('keeps them in a local copy, an exact copy and a mirror of whole topics', OPTIONS, async () => {
   const random = new SeededRandom(pickSeed())
-  const scenarios = Array.from({ length: CASES_PER_WAY }, (_, index) =>
-    generateScenario(random, `whole-${100 + index}`, Date.now()),
-  )
-  await createTopics(scenarios)
+  const scenarios = selectScenarios(random, { prefix: 'whole', isRefused: () => false })
+  await createTopics(scenarios.map((each) => ({ ...each, origin: 'dlq' })))
   // The second topic has old records and tombstones.
   const formats = Object.fromEntries(
     scenarios.flatMap(({ topic, format }) => [
@@ -408,7 +415,7 @@ it('keeps them in a local copy, an exact copy and a mirror of whole topics', OPT
     ['--records', '1000', '--only', 'topic:whole-*', '--only', 'schema:whole-*'],
     ['--exact', ...names.flatMap((name) => ['--whole', name])],
   ]) {
-    const { status, stderr } = await loupe.run(['local-copy', 'source', ...flags, '--yes'])
+    const { status, stderr } = await loupe.call(['local-copy', 'source', ...flags, '--yes'])
     expect(status, stderr).toBe(0)
   }
   const mirror = startMirror([
@@ -434,7 +441,7 @@ it('keeps them in a local copy, an exact copy and a mirror of whole topics', OPT
     )
   const source = await read(cluster)
   const locals: { bootstrapServers: string; schemaRegistry: string }[] = JSON.parse(
-    (await loupe.run(['local-clusters', 'list', '--format', 'json'])).stdout,
+    (await loupe.call(['local-clusters', 'list', '--format', 'json'])).stdout,
   )
   expect(locals).toHaveLength(2)
   for (const { bootstrapServers: bootstrap, schemaRegistry } of locals) {

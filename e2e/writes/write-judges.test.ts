@@ -2,20 +2,17 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import type { RunningCluster } from '#broker/launch'
 import { pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
-import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import type { Allowance } from '#contract/types/write-plan'
 import { toPayloadInput } from '../../electron/cli/records/encode-records.ts'
-import { createRealTopics, loadRealData } from '../../electron/testing/real-data/real-data.ts'
-import { runInProcess } from '../../electron/testing/run-in-process.ts'
-import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
+import { createRealTopics } from '../../electron/testing/real-data/real-data.ts'
+import { openRealSite } from '../../electron/testing/real-data/real-site.ts'
+import { CALL_CONTEXT } from '../../electron/testing/sql-fixture.ts'
 import { REQUIRES_PYTHON, runJava, runPython } from '../clients/external-clients.ts'
 import { generateShape, SCALARS, type Typed } from './write-judges/typed-values.ts'
 
@@ -23,20 +20,9 @@ const CLASSPATHS = [process.env['LOUPE_KAFKA_CLASSPATH'], process.env['LOUPE_SPR
 const LONG_TEST = { timeout: scaleTimeout(180_000) }
 const MAX_LONG = '9223372036854775807'
 
-let cluster: RunningCluster
-let app: SqlFixture
-const folder = createTemporaryFolder()
-
-beforeAll(async () => {
-  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
-  app = await openSqlFixture(cluster)
-  await loadRealData(app.client, cluster.schemaRegistry ?? '')
-})
-
-afterAll(async () => {
-  await app.close()
-  await cluster.stop()
-})
+const { cluster, app, close } = await openRealSite()
+const folder = app.dataDirectory
+afterAll(close)
 
 /** Returns a function that sends with one plan, as the panel does for a user who chooses nothing. */
 async function openTopic(topic: string) {
@@ -181,11 +167,9 @@ else:
   const text = `{"i":-2147483648,"l":[${MAX_LONG},-9223372036854775808],"m":{"a":1.7976931348623157e+308,"":5e-324}}`
   const file = path.join(folder, 'rows.csv')
   fs.writeFileSync(file, `k,v\nimported,"${text.replaceAll('"', '""')}"\n`)
-  const flags = `--key-column k --value-column v -b ${cluster.bootstrap} --schema-registry ${registry} --yes`
   const send = await openTopic('guids')
-  expect(
-    await runInProcess(['import', file, 'guids', ...flags.split(' '), '--data-dir', folder]),
-  ).toMatchObject({ exitCode: 0 })
+  const flags = ['--key-column', 'k', '--value-column', 'v', '--yes']
+  expect(await app.command(['import', file, 'guids', ...flags])).toMatchObject({ status: 0 })
   await send('sent', 'sent', text)
   await expect(send('too large', 'sent', text.replace('-2147483648', '2147483648'))).rejects.toThrow(
     'does not match the schema',

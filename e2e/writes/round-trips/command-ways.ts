@@ -1,14 +1,12 @@
 /** The ways through the `loupe` command and its tools for assistants. */
-import { execFile } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { promisify } from 'node:util'
 import { ExportFormat } from '#contract/kafka/messages'
 import { openBackend } from '../../../electron/cli/connection/backend.ts'
 import { formatResult } from '../../../electron/cli/mcp/limit-result.ts'
 import { ScratchClusters } from '../../../electron/cli/mcp/scratch-clusters.ts'
 import { TOOLS } from '../../../electron/cli/mcp/server.ts'
-import { commandScript } from '../../../electron/testing/command-script.ts'
+import { runInProcess } from '../../../electron/testing/run-in-process.ts'
 import { CALL_CONTEXT } from '../../../electron/testing/sql-fixture.ts'
 import { refuse, type Trip, type Way } from './trip.ts'
 
@@ -54,19 +52,16 @@ export const COMMAND_WAYS: readonly Way[] = [
   },
 ]
 
-export function runLoupe(
+/** Rejects with what the command has said if it fails. */
+export async function runLoupe(
   { app, cluster }: Pick<Trip, 'app' | 'cluster'>,
   args: readonly string[],
   input = '',
 ) {
   const address = ['-b', cluster.bootstrap, '--schema-registry', cluster.schemaRegistry ?? '']
-  const running = promisify(execFile)(process.execPath, [commandScript('loupe'), ...args, ...address], {
-    cwd: app.dataDirectory,
-    env: { ...process.env, LOUPE_HOME: app.dataDirectory },
-    maxBuffer: 2 ** 26,
-  })
-  running.child.stdin?.end(input)
-  return running
+  const surroundings = { input, cwd: app.dataDirectory, env: { LOUPE_HOME: app.dataDirectory } }
+  const result = await runInProcess([...args, ...address], surroundings)
+  return result.exitCode === 0 ? result : refuse(result.stderr)
 }
 
 function exportWay(format: ExportFormat, flags: readonly string[] = []): Way {

@@ -2,6 +2,7 @@
 import type { SeededRandom } from '#broker/base/random'
 
 const DAY_MS = 86_400_000
+const CANDIDATE_COUNT = 200
 
 export interface Customer {
   readonly id: string
@@ -18,8 +19,39 @@ export interface TestRecord {
 
 export type Scenario = ReturnType<typeof generateScenario>
 
+/**
+ * Returns few scenarios that together have each trait of many random ones. It always takes the scenario that adds most traits.
+ * A scenario that the way refuses writes nothing, so it has only the reason as its trait.
+ */
+export function selectScenarios(
+  random: SeededRandom,
+  { prefix, isRefused }: { readonly prefix: string; readonly isRefused: (scenario: Scenario) => boolean },
+): Scenario[] {
+  const listTraits = (scenario: Scenario) => {
+    const { format, partitioner, partitionCount, formerCount, policy, rule, ageMs } = scenario
+    const [expires, isBehind] = [isExpired(scenario), isOutdated(scenario)]
+    const age = expires && isBehind ? [] : `old: ${ageMs > 0}, expired: ${expires}, outdated: ${isBehind}`
+    if (isRefused(scenario)) return [age].flat()
+    const placement =
+      partitionCount > 1 ? [partitioner, `grown: ${formerCount < partitionCount}`] : 'one partition'
+    return [age, format, placement, policy, `rule: ${rule}`].flat()
+  }
+  const candidates = Array.from({ length: CANDIDATE_COUNT }, (_, index) =>
+    generateScenario(random, `${prefix}-${100 + index}`, Date.now()),
+  )
+  const missing = new Set(candidates.flatMap(listTraits))
+  const countNew = (scenario: Scenario) => listTraits(scenario).filter((trait) => missing.has(trait)).length
+  const selected: Scenario[] = []
+  while (missing.size > 0) {
+    const best = candidates.reduce((left, right) => (countNew(right) > countNew(left) ? right : left))
+    for (const trait of listTraits(best)) missing.delete(trait)
+    selected.push(best)
+  }
+  return selected
+}
+
 /** The user's records have the keys 0 to 3, which the topic has, the new keys 100 to 103, and a tombstone for each of 4 to 9. */
-export function generateScenario(random: SeededRandom, topic: string, nowMs: number) {
+function generateScenario(random: SeededRandom, topic: string, nowMs: number) {
   const pick = <Item>(...items: Item[]) => items[random.below(items.length)] as Item
   const toRecord = (number: number, status: string | null, timestampMs: number): TestRecord => {
     const id = `${topic.slice(-3)}-customer-${number}`
