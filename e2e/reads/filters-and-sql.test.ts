@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { ValueView } from '#broker/data/paths/value-view'
 import type { RunningCluster } from '#broker/launch'
-import { listSeeds } from '#broker/testing/case-counts'
+import { CASE_STEP, listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { DEFAULT_VIEW } from '#contract/app/views'
@@ -20,7 +20,7 @@ import { listTableFields } from '../../renderer/domain/records/table/table-field
 import { toViewSql } from '../../renderer/features/messages/table/view-sql.ts'
 
 const RECORD_COUNT = 24
-const OPERATORS = ['equals', 'less', 'atLeast', 'greater', 'contains'] as const
+const COMPARISONS = ['less', 'atLeast', 'greater'] as const
 
 let cluster: RunningCluster
 let app: SqlFixture
@@ -262,7 +262,7 @@ it.each(CASES)(
       `(SELECT list(_offset) FROM (${text.replace('SELECT *', 'SELECT _offset').replace(/;$/, '')}))`
     const whole = await scan([])
     const omittedPaths: string[] = []
-    for (const pathText of source.paths.split(' ')) {
+    for (const [pathIndex, pathText] of source.paths.split(' ').entries()) {
       const path = pathText.split('.')
       const camelPath = path.map((part) => part.replace('_p', 'P'))
       const texts = whole.rows
@@ -270,7 +270,11 @@ it.each(CASES)(
         .flatMap((value) => value.listScalars({ entersStrings: false }))
         .flatMap(({ type, text }) => (type === 'null' ? [] : text))
       const checks: { readonly sql: string; readonly check: (offsets: number[]) => void }[] = []
-      for (const operator of OPERATORS) {
+      // The comparisons differ only in their sign, so the paths take turns with them, except in a search.
+      const comparisons = COMPARISONS.filter(
+        (_, index) => CASE_STEP === 1 || index === (pathIndex + 1) % COMPARISONS.length,
+      )
+      for (const operator of ['equals', ...comparisons, 'contains'] as const) {
         const text = texts[random.below(texts.length)] ?? expect.fail(pathText)
         const value =
           operator === 'contains'
