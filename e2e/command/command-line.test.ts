@@ -16,7 +16,7 @@ const HAS_SIGNALS = skipUnless(process.platform !== 'win32', 'Windows has no SIG
 const loupe = createCommandFixture()
 let cluster: RunningCluster
 const toArgs = (line: string) => [...line.split(' '), '-b', cluster.bootstrap]
-const run = (line: string, input?: string | Buffer) => loupe.run(toArgs(line), input)
+const run = (line: string, input?: string | Buffer) => loupe.call(toArgs(line), input)
 
 beforeAll(async () => {
   cluster = await startTestCluster({ brokers: 1 })
@@ -44,7 +44,7 @@ describe('bad input', () => {
     ['acls list', 1, 'no authorizer'],
   ])('answers %s with one line', async (line, status, text) => {
     const result = await run(line)
-    expect(result).toEqual({ status, stdout: '', stderr: expect.stringMatching(/^loupe: [^\n]+\n$/) })
+    expect(result).toMatchObject({ status, stdout: '', stderr: expect.stringMatching(/^loupe: [^\n]+\n$/) })
     expect(result.stderr).toContain(text)
   })
 
@@ -145,11 +145,11 @@ describe('processes and signals', () => {
     const results = await Promise.all(
       names.flatMap((name, index) => [
         loupe.run(['connections', 'add', name, '-b', `127.0.0.1:${index + 1}`]),
-        run(`topics create at-once-${name} --yes`),
+        loupe.run(toArgs(`topics create at-once-${name} --yes`)),
       ]),
     )
     expect(results.map(({ status }) => status)).toEqual([0, 0, 0, 0, 0, 0])
-    expect(JSON.parse((await loupe.run(['connections', 'list', '--format=json'])).stdout)).toHaveLength(4)
+    expect(JSON.parse((await loupe.call(['connections', 'list', '--format=json'])).stdout)).toHaveLength(4)
     expect(JSON.parse((await run('activity --search at-once --format json')).stdout)).toHaveLength(3)
   })
 })
@@ -158,7 +158,7 @@ it('manages the ACLs of a secured cluster with --command-config', async () => {
   const secured = await startTestCluster({ brokers: 1, security: 'sasl_ssl' })
   try {
     const runSecured = (line: string) =>
-      loupe.run([
+      loupe.call([
         ...line.split(' '),
         '--command-config',
         secured.client?.propertiesFile ?? '',

@@ -56,9 +56,13 @@ const readBytes = async (program: string, args: readonly string[]) =>
     .stdout
 const consume = (...args: string[]) => readBytes(process.execPath, toArguments(['consume', ...args]))
 const kcat = (topic: string, ...args: string[]) =>
-  readBytes(KCAT, ['-b', cluster.bootstrap, '-Ceq', '-t', topic, ...args])
+  readBytes(KCAT, ['-b', cluster.bootstrap, '-Ceq', '-X', 'fetch.wait.max.ms=10', '-t', topic, ...args])
+/** A member of a group measures what its pipe has delivered, so it needs a process of its own. */
 const run = (line: string, input?: string | Buffer) =>
-  loupe.run([...line.split(' '), '-b', cluster.bootstrap], input)
+  loupe[/^consume .*(-G|--group) .*--yes/.test(line) ? 'run' : 'call'](
+    [...line.split(' '), '-b', cluster.bootstrap],
+    input,
+  )
 
 function makePayload(): Buffer | null {
   return pick([null, Buffer.from(pick(TEXTS)), pick(BYTES), Buffer.from(random.bytes(random.below(300)))])
@@ -179,9 +183,9 @@ describe('consume --group', REQUIRES_KCAT, () => {
     expect(await peekRest('steps')).toEqual([])
   })
 
-  it.each(['close', 'SIGKILL', 'SIGINT'] as const)(
+  it.concurrent.for(['close', 'SIGKILL', 'SIGINT'] as const)(
     'loses no record of a slow reader after %s',
-    async (end) => {
+    async (end, { expect, onTestFinished }) => {
       const args = toArguments(['consume', 'lines', '-G', end, '--format', 'raw', '--yes'])
       const child = spawn(process.execPath, args, { env: loupe.env, stdio: ['ignore', 'pipe', 'ignore'] })
       const whenEnded = once(child, 'exit')
@@ -287,7 +291,7 @@ describe('produce', REQUIRES_KCAT, () => {
 
   it('names the command that creates a missing topic, and says what becomes of a timestamp', async () => {
     const [, command = ''] = /run: loupe (.*)/.exec((await run('produce timed --yes', 'a')).stderr) ?? []
-    await loupe.run([...command.split(' '), '--yes'])
+    await loupe.call([...command.split(' '), '--yes'])
     const old = 'produce timed --timestamp 2001-01-01T00:00Z --yes'
     expect(await run(old, 'b')).toMatchObject({
       status: 3,

@@ -103,7 +103,7 @@ async function removeCluster(cluster: Awaited<ReturnType<typeof copy>>['cluster'
 }
 
 async function run(line: string) {
-  const result = await loupe.run(line.split(' '))
+  const result = await loupe.call(line.split(' '))
   expect(result.status, result.stderr).toBe(0)
   return result
 }
@@ -535,7 +535,7 @@ it('writes, describes and opens a file with the command', async () => {
     'Production --group billing': '--group needs --exact',
   }
   for (const [line, message] of Object.entries(refusals))
-    expect((await loupe.run(['local-copy', ...line.split(' ')])).stderr).toContain(message)
+    expect((await loupe.call(['local-copy', ...line.split(' ')])).stderr).toContain(message)
   expect(fs.readdirSync(loupe.dataDirectory).filter((name) => name.includes('incomplete'))).toEqual([])
   const opened = await run('local-copy stuck.loupe --format json')
   expect(JSON.parse(opened.stdout)).toMatchObject({ connection: 'long from Production' })

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Random, SeededRandom } from '#broker/base/random'
 import type { RunningCluster } from '#broker/package-types'
 import { listSeeds } from '#broker/testing/case-counts'
+import { TEST_CLUSTER_CONFIGS } from '#broker/testing/start-test-cluster'
 import { listMessages } from '#contract/caveat'
 import { CopySpec } from '#contract/kafka/copy'
 import { ExactCopySpec, type MaskingChoices } from '#contract/kafka/exact-copy'
@@ -29,7 +30,7 @@ let source: RunningCluster
 let app: SqlFixture
 
 beforeAll(async () => {
-  source = await startCluster({ brokers: 1, profile: 'fast', schemaRegistry: true })
+  source = await startCluster({ brokers: 1, schemaRegistry: true, configs: TEST_CLUSTER_CONFIGS })
   app = await openSqlFixture(source)
 })
 

@@ -100,8 +100,9 @@ const toSpec = (topic: string, target: string, rules: CopyRule[]) => ({
   } as const,
 })
 
+// The gate tests the binary formats, and the release tier the others.
 it.for(
-  Object.entries(CONVERTERS).filter(([format]) => IS_FULL_RUN || format === 'avro' || format === 'protobuf'),
+  Object.entries(CONVERTERS).filter(([format]) => ['avro', 'protobuf'].includes(format) !== IS_FULL_RUN),
 )('gives each column a value that its type takes: %s', LONG_TEST, async ([format, converter]) => {
   const columns = Object.entries(COLUMNS).filter(
     ([name]) => format !== 'protobuf' || NAMED_IN_PROTOBUF.includes(name),

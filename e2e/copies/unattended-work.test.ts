@@ -108,7 +108,7 @@ it('pauses the copy of a killed command, spares another cluster on the port, and
   await expect
     .poll(async () => (await describeConnector('rows-source')).failure?.trace, POLL)
     .toMatch(/Another cluster answers/)
-  expect((await fixture.run(['connections', 'remove', 'Target', '--yes'])).stdout).toContain('Mirror rows')
+  expect((await fixture.call(['connections', 'remove', 'Target', '--yes'])).stdout).toContain('Mirror rows')
   expect((await describeConnector('rows-heartbeat')).state).toBe('STOPPED')
   expect(await listTopics(second.client)).toEqual([])
 })

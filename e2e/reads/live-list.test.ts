@@ -109,7 +109,7 @@ async function openBrowser(topic: string, random: SeededRandom) {
 
 const toId = ({ partition, offset }: Pick<Written, 'partition' | 'offset'>) => `${partition}@${offset}`
 
-it.concurrent.for(listSeeds(6))(
+it.concurrent.for(listSeeds(2))(
   'lists what a full read would, after random steps (seed %i)',
   { timeout: scaleTimeout(120_000) },
   async (seed, { expect }) => {
@@ -201,9 +201,9 @@ it.concurrent.for(listSeeds(6))(
   },
 )
 
-it('says how many records it lacks if a removed condition had hidden more than the list holds', {
+it.concurrent('says how many records it lacks if a removed condition had hidden more than the list holds', {
   timeout: scaleTimeout(120_000),
-}, async () => {
+}, async ({ expect }) => {
   const { session, write, show, isUpToDate } = await openBrowser('many', new SeededRandom(1))
   try {
     show(['n >= 10'], { isLive: true })

@@ -58,7 +58,13 @@ async function compare({ window, command, sql, tool, asksMore = [] }: Question, 
     rows: rows.map((row) => row.map(String).join(' | ')).toSorted(),
     codes: new Set(caveats.filter(({ effect }) => effect !== 'advice').map(({ code }) => code)),
   })
-  const seen = await window(app.client, { connectionId })
+  // They ask together, because a reader waits a moment for the open transaction of the cluster to end.
+  const [seen, ofCommand, ofTool, ofSql] = await Promise.all([
+    window(app.client, { connectionId }),
+    command && app.command(connectionId, command[0].split(' ')),
+    tool && app.tool(connectionId, tool[0], tool[1]),
+    sql === undefined ? undefined : app.tool(connectionId, 'run_sql', { query: sql, scope: 'all' }),
+  ])
   const expected = summarize(seen.rows, seen.caveats ?? [])
   expect(expected.rows).not.toEqual([])
   const check = (place: (typeof asksMore)[number], rows: unknown[][], caveats: readonly Caveat[]) => {
@@ -66,18 +72,9 @@ async function compare({ window, command, sql, tool, asksMore = [] }: Question, 
     if (asksMore.includes(place) && !expected.codes.has('hidden')) answer.codes.delete('hidden')
     expect(answer, place).toEqual(expected)
   }
-  if (command !== undefined) {
-    const { json, caveats } = await app.command(connectionId, command[0].split(' '))
-    check('command', command[1](json), caveats)
-  }
-  if (tool !== undefined) {
-    const { json, caveats } = await app.tool(connectionId, tool[0], tool[1])
-    check('tool', tool[2](json), caveats)
-  }
-  if (sql !== undefined) {
-    const { json, caveats } = await app.tool(connectionId, 'run_sql', { query: sql, scope: 'all' })
-    check('sql', json.rows, caveats)
-  }
+  if (command && ofCommand) check('command', command[1](ofCommand.json), ofCommand.caveats)
+  if (tool && ofTool) check('tool', tool[2](ofTool.json), ofTool.caveats)
+  if (ofSql) check('sql', ofSql.json.rows, ofSql.caveats)
 }
 
 describe.each(['all rights', 'few rights', 'the local cluster'])('with %s', (login) => {

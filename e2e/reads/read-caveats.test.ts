@@ -88,6 +88,10 @@ const READERS: Record<string, (topic: string) => Promise<{ text: string; notes: 
   },
 }
 
+/** They read together, because each one waits a moment for an open transaction to end. */
+const askReaders = (topic: string) =>
+  Promise.all(Object.entries(READERS).map(async ([name, read]) => ({ name, ...(await read(topic)) })))
+
 /** Writes plain, committed and aborted records around a transaction that stays open, which can be the first or last. */
 async function writeTopic(topic: string, random: SeededRandom) {
   await kafka.admin.createTopics([{ name: topic, partitionCount: PARTITION_COUNT, replicationFactor: 1 }])
@@ -139,8 +143,7 @@ it.each(listSeeds(2))('names an open transaction, and says nothing after its end
   const { visibleItems, allItems, heldPartition, open } = await writeTopic(topic, new SeededRandom(seed))
   const caveat = new RegExp(`open transaction in ${topic}-${heldPartition} holds back.* id open-${topic}`)
   await waitForMarkers(topic)
-  for (const [name, read] of Object.entries(READERS)) {
-    const { text, notes } = await read(topic)
+  for (const { name, text, notes } of await askReaders(topic)) {
     expect.soft(listItems(text), name).toEqual(visibleItems)
     expect.soft(notes, name).toMatch(caveat)
   }
@@ -163,8 +166,7 @@ it.each(listSeeds(2))('names an open transaction, and says nothing after its end
   }
 
   await waitForMarkers(topic)
-  for (const [name, read] of Object.entries(READERS)) {
-    const { text, notes } = await read(topic)
+  for (const { name, text, notes } of await askReaders(topic)) {
     expect.soft({ items: listItems(text), notes }, name).toEqual({ items: allItems, notes: '' })
   }
 })

@@ -5,11 +5,11 @@
 
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { describeError } from '#broker/base/logger'
 import type { KafkaClient } from '#broker/client'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import { type Caveat, listMessages } from '#contract/caveat'
+import { type Caveat, type CaveatCode, listMessages } from '#contract/caveat'
+import type { AppErrorCode } from '#contract/errors'
 import type { ScanInput } from '#contract/kafka/messages'
 import type { ConnectionId } from '#contract/values'
 import { runAudit } from '../../electron/cli/lab/run-audit.ts'
@@ -67,8 +67,6 @@ afterAll(() => resources.disposeAsync())
 interface Answer {
   readonly count: number
   readonly caveats: readonly Caveat[]
-  /** What a result without caveats says. */
-  readonly notes?: readonly string[]
 }
 
 async function readPages(changes: Partial<ScanInput>): Promise<Answer> {
@@ -139,11 +137,7 @@ const READERS: Record<string, (topic: string) => Promise<Answer>> = {
       match: 'item',
       graceMs: 0,
     })
-    return {
-      count: inputCount,
-      caveats: [],
-      notes: listMessages(caveats).filter((note) => !/may be unread or lost|share their id/.test(note)),
-    }
+    return { count: inputCount, caveats }
   },
 }
 
@@ -166,16 +160,25 @@ async function beforeFetch(topic: string, change: () => Promise<unknown>): Promi
   hazard = { topicId: Buffer.from(topics.get(topic)?.topicId ?? expect.fail('no id'), 'base64url'), change }
 }
 
-/** Returns what a reader says, whether it gives a result or fails. */
+/** Returns the number of records and the codes of what is missing, or the reader's error. */
 async function ask(reader: string, topic: string) {
   try {
-    const { count, caveats, notes = [] } = await (READERS[reader] ?? expect.fail('no reader'))(topic)
-    const grave = caveats.filter(({ effect }) => effect === 'incomplete')
-    return { count, said: [...listMessages(grave), ...notes].join(' ') }
+    const { count, caveats } = await (READERS[reader] ?? expect.fail('no reader'))(topic)
+    const gaps = caveats.filter(({ effect }) => effect === 'incomplete')
+    return { count, codes: [...new Set(gaps.map(({ code }) => code))], said: listMessages(gaps).join(' ') }
   } catch (error) {
-    return { count: null, said: describeError(error) }
+    return { error }
   }
 }
+
+/** These readers give no result rather than an incomplete one. The first two are commands, which only print their error. */
+const STRICT_COMMANDS = ['sql', 'statistics']
+const STRICT_READERS = [...STRICT_COMMANDS, 'export', 'copy', 'run_sql', 'audit']
+
+const withGap = (count: number, code: CaveatCode) => ({ count, codes: expect.arrayContaining([code]) })
+const failure = (reader: string, code: AppErrorCode, message: RegExp) => ({
+  error: { ...(!STRICT_COMMANDS.includes(reader) && { code }), message: expect.stringMatching(message) },
+})
 
 const names = Object.keys(READERS)
 const toName = (prefix: string, reader: string) => `${prefix}.${reader.replaceAll(/\W|_/g, '')}`
@@ -183,7 +186,7 @@ const toName = (prefix: string, reader: string) => `${prefix}.${reader.replaceAl
 describe('without a hazard', () => {
   beforeAll(() => writeTopic('calm'))
   it.each(names)('%s gives all records, and says nothing', async (reader) => {
-    expect(await ask(reader, 'calm')).toEqual({ count: RECORD_COUNT, said: '' })
+    expect(await ask(reader, 'calm')).toMatchObject({ count: RECORD_COUNT, codes: [] })
   })
 })
 
@@ -191,9 +194,11 @@ it.each(names)('%s reports what retention deletes during the read', async (reade
   const topic = toName('trimmed', reader)
   await writeTopic(topic)
   await beforeFetch(topic, () => kafka.admin.deleteRecords(topic, [{ partition: 0, offset: 3 }]))
-  const { count, said } = await ask(reader, topic)
-  expect(said).toMatch(/deleted up to \d records? of trimmed|were deleted/)
-  expect([null, RECORD_COUNT - 3]).toContain(count)
+  expect(await ask(reader, topic)).toMatchObject(
+    ['export', 'copy'].includes(reader)
+      ? failure(reader, 'broker-error', /trimmed.* deleted/)
+      : withGap(RECORD_COUNT - 3, 'deleted'),
+  )
 })
 
 it.each(names)('%s does not continue in a topic that was created again', async (reader) => {
@@ -203,9 +208,11 @@ it.each(names)('%s does not continue in a topic that was created again', async (
     await kafka.admin.deleteTopics([topic])
     await writeTopic(topic, 2 * RECORD_COUNT)
   })
-  const { count, said } = await ask(reader, topic)
-  expect(said).toMatch(/was deleted/)
-  expect([null, 0]).toContain(count)
+  expect(await ask(reader, topic)).toMatchObject(
+    STRICT_READERS.includes(reader)
+      ? failure(reader, 'not-found', /replaced.* deleted/)
+      : withGap(0, 'replaced'),
+  )
 })
 
 it('does not continue a page in a topic that was created again', async () => {
@@ -228,13 +235,14 @@ describe('behind an open transaction', () => {
     await open.send({ topic: 'held', partition: 0, key: null, value: Buffer.from('{}') })
     return () => open.close()
   })
-  // `read-caveats.integration.test.ts` asks the others, about generated transactions.
-  it.each(['statistics', 'export', 'copy', 'run_sql', 'trace_key', 'audit'])(
+  // `read-caveats.test.ts` asks the others, about generated transactions.
+  it.concurrent.for(['statistics', 'export', 'copy', 'run_sql', 'trace_key', 'audit'])(
     '%s names it',
-    async (reader) => {
-      const { count, said } = await ask(reader, 'held')
-      expect(said).toMatch(/open transaction in held-0 holds back up to 1 record.* id crashed/)
-      expect(count).toBe(RECORD_COUNT)
+    async (reader, { expect }) => {
+      expect(await ask(reader, 'held')).toMatchObject({
+        ...withGap(RECORD_COUNT, 'held-back'),
+        said: expect.stringMatching(/held-0.* 1 record.* crashed/),
+      })
     },
   )
 })
@@ -242,9 +250,11 @@ describe('behind an open transaction', () => {
 describe('without the right to read', () => {
   beforeAll(() => writeTopic('refused.orders'))
   it.each(names)('%s says so', async (reader) => {
-    const { count, said } = await ask(reader, 'refused.orders')
-    expect(said).toMatch(/needs the operation Read|not authorized|AUTHORIZATION_FAILED/i)
-    expect([null, 0]).toContain(count)
+    expect(await ask(reader, 'refused.orders')).toMatchObject(
+      STRICT_READERS.includes(reader)
+        ? failure(reader, 'broker-error', /refused.orders.* Read/)
+        : withGap(0, 'unreadable'),
+    )
   })
 })
 
@@ -262,8 +272,10 @@ describe('with a partition that has no leader', () => {
   })
   // An audit waits for a leader, because it follows the faults of a survival run.
   it.concurrent.for(names.filter((name) => name !== 'audit'))('%s says so', async (reader, { expect }) => {
-    const { count, said } = await ask(reader, 'offline')
-    expect(said).toMatch(/no leader|LEADER_NOT_AVAILABLE/)
-    expect([null, RECORD_COUNT / 2]).toContain(count)
+    expect(await ask(reader, 'offline')).toMatchObject(
+      STRICT_READERS.includes(reader)
+        ? failure(reader, 'broker-error', /offline.* leader/)
+        : withGap(RECORD_COUNT / 2, 'unreadable'),
+    )
   })
 })

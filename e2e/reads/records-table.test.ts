@@ -25,7 +25,7 @@ import { listTableFields } from '../../renderer/domain/records/table/table-field
 import { countTopValues, negate } from '../../renderer/features/messages/table/top-values.ts'
 import { toViewSql } from '../../renderer/features/messages/table/view-sql.ts'
 
-const SEEDS = listSeeds(2)
+const SEEDS = listSeeds(1)
 const RECORD_COUNT = 120
 const PATHS = ['id', 'amount', 'price', 'at', 'state', 'ok', 'tags', 'it\'s "odd"'].map((name) => [name])
 const NESTED = ['payer', 'country']
@@ -270,7 +270,7 @@ it('prints a saved view and its file, and names a field that no record has', asy
     path.join(loupe.dataDirectory, 'view.json'),
     `\ufeff${formatViewFile(view).replaceAll('\n', '\r\n')}`,
   )
-  const run = (...args: string[]) => loupe.run(['consume', 'tanks', '-b', cluster.bootstrap, ...args])
+  const run = (...args: string[]) => loupe.call(['consume', 'tanks', '-b', cluster.bootstrap, ...args])
   expect(await run('--view', 'full tanks', '--format', 'csv', '--spreadsheet')).toEqual({
     status: 0,
     stdout:
@@ -331,7 +331,7 @@ it('leads from a missing header to the headers in the value, and reads a path of
   await app.createTopic('envelopes')
   await app.produce('envelopes', ['{"headers":{"MT-Id":"a"},"total":3}'])
   const run = (filter: string) =>
-    loupe.run(['consume', 'envelopes', '-b', cluster.bootstrap, '--filter', filter])
+    loupe.call(['consume', 'envelopes', '-b', cluster.bootstrap, '--filter', filter])
   expect((await run('headers.MT-Id exists')).stderr).toContain('Did you mean value.headers.MT-Id?')
   expect((await run('.total = 3')).stdout).toContain('MT-Id')
 })

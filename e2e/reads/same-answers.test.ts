@@ -10,6 +10,7 @@ import { LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
 import { openBackend } from '../../electron/cli/connection/backend.ts'
 import { ScratchClusters } from '../../electron/cli/mcp/scratch-clusters.ts'
 import { TOOLS } from '../../electron/cli/mcp/server.ts'
+import { AUDIT } from '../../electron/testing/canary-inputs.ts'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { listFailingConnectors } from '../../electron/testing/failing-connectors.ts'
 import { sampleInput } from '../../electron/testing/sample-input.ts'
@@ -27,11 +28,11 @@ const VALUES = {
   subject: 'notes',
   schema: '"string"',
   value: 'k',
-  seconds: 1,
   principal: 'User:reader',
   query: 'SELECT * FROM cards',
   settings: { topics: 'cards' },
 }
+const INPUTS: Record<string, object> = { audit_topics: AUDIT, explain_group_lag: { seconds: 1 } }
 const fixture = createCommandFixture()
 const app = await fixture.startApp()
 const backend = await openBackend(fixture.dataDirectory, 'read')
@@ -104,20 +105,26 @@ it.each(TOOLS.filter(({ effect }) => effect === 'read'))('$name', async (tool) =
       clusters: new ScratchClusters(),
       ...CALL,
     }
-    const input = tool.input.parse(sampleInput(tool.input, VALUES))
+    const input = tool.input.parse({ ...sampleInput(tool.input, VALUES), ...INPUTS[tool.name] })
     // Times, rates and counts of requests move between two calls.
-    return JSON.stringify(await tool.run(input, context).catch(describeError), null, 1).replaceAll(
-      /\d[\d.,]*/g,
-      '0',
-    )
+    const answer = await tool.run(input, context).catch((error: unknown) => {
+      // The local cluster has no authorizer.
+      expect([tool.name, error]).toMatchObject(['list_acls', { code: 'unsupported' }])
+      return describeError(error)
+    })
+    return JSON.stringify(answer, null, 1).replaceAll(/\d[\d.,]*/g, '0')
   }
   // The first answers fill the caches, and a slow source is left out of them.
-  for (const through of [client, clientOfApp]) await ask(through)
-  await vi.waitFor(async () => expect(await ask(client)).toBe(await ask(clientOfApp)), WAIT_TIMEOUT_MS)
+  const askBoth = () => Promise.all([ask(client), ask(clientOfApp)])
+  await askBoth()
+  await vi.waitFor(async () => {
+    const [ofAssistant, ofApp] = await askBoth()
+    expect(ofAssistant).toBe(ofApp)
+  }, WAIT_TIMEOUT_MS)
 })
 
 it('gives the command the health of the app', async () => {
   const { items } = await client.health.check({ connectionId })
-  const { stdout } = await fixture.run(['health', '--format', 'json'])
+  const { stdout } = await fixture.call(['health', '--format', 'json'])
   for (const { title } of items) expect(stdout).toContain(title)
 })

@@ -36,8 +36,17 @@ const gate = http.createServer((request, response) => {
   )
 })
 
+const withAddress = (args: readonly string[]) => [
+  ...args,
+  '-b',
+  cluster.bootstrap,
+  '--schema-registry',
+  gateUrl,
+]
+const run = (args: readonly string[], input = '') => loupe.call(withAddress(args), input)
+
 function start(args: readonly string[], input = '') {
-  const command = loupe.start([...args, '-b', cluster.bootstrap, '--schema-registry', gateUrl])
+  const command = loupe.start(withAddress(args))
   command.child.stdin.end(input)
   return command
 }
@@ -85,7 +94,7 @@ afterAll(async () => {
 
 it('waits for a registry that is away, says so, and skips nothing', async () => {
   for (const name of ['buyers', 'more', 'imported', 'streamed']) await createTopic(name)
-  await start(['produce', 'buyers', '--yes'], VALUE).result
+  await run(['produce', 'buyers', '--yes'], VALUE)
   isAway = true
   const readers = [
     start(['consume', 'buyers', '--filter', 'card = 4111', '--format', 'raw']),
@@ -127,12 +136,11 @@ it('waits for a registry that is away, says so, and skips nothing', async () => 
 describe('a schema with a write rule', () => {
   const WRITERS: Record<string, (topic: string, rule: string, id: number) => Promise<string>> = {
     produce: async (topic, rule) =>
-      (await start(['produce', topic, '--yes', '--ignore-rule', rule], VALUE).result).stderr,
+      (await run(['produce', topic, '--yes', '--ignore-rule', rule], VALUE)).stderr,
     import: async (topic, rule) =>
-      (await start(['import', 'buyers.ndjson', topic, '--yes', '--ignore-rule', rule]).result).stderr,
+      (await run(['import', 'buyers.ndjson', topic, '--yes', '--ignore-rule', rule])).stderr,
     copy: async (topic, rule) =>
-      (await start(['copy', 'produce', topic, '--set', 'card="5500"', '--yes', '--ignore-rule', rule]).result)
-        .stderr,
+      (await run(['copy', 'produce', topic, '--set', 'card="5500"', '--yes', '--ignore-rule', rule])).stderr,
     proxy: (topic, rule, id) =>
       post(
         `${cluster.restProxy}/topics/${topic}?ignore_rule=${rule}`,
@@ -171,7 +179,7 @@ describe('a schema with a write rule', () => {
   )
 
   it('has its conditions evaluated by the rules of a copy', async () => {
-    const { stderr } = await start(['copy', 'produce_cel', 'import_cel', '--set', 'card="5"', '--yes']).result
+    const { stderr } = await run(['copy', 'produce_cel', 'import_cel', '--set', 'card="5"', '--yes'])
     expect(stderr).toContain('breaks the rule visa')
   })
 
@@ -190,12 +198,10 @@ describe('a schema with a write rule', () => {
         associations: [{ subject: 'contract-value' }],
       })
     }
-    expect((await start(['produce', 'linked', '--yes'], '"a"').result).stderr).toContain('breaks the rule')
-    expect(await start(['produce', 'foreign', '--yes'], VALUE).result).toMatchObject({ status: 0 })
-    expect(await start(['import', 'buyers.ndjson', 'foreign', '--yes']).result).toMatchObject({ status: 0 })
-    expect((await start(['import', 'buyers.ndjson', 'linked', '--yes']).result).stderr).toContain(
-      'contract-value',
-    )
+    expect((await run(['produce', 'linked', '--yes'], '"a"')).stderr).toContain('breaks the rule')
+    expect(await run(['produce', 'foreign', '--yes'], VALUE)).toMatchObject({ status: 0 })
+    expect(await run(['import', 'buyers.ndjson', 'foreign', '--yes'])).toMatchObject({ status: 0 })
+    expect((await run(['import', 'buyers.ndjson', 'linked', '--yes'])).stderr).toContain('contract-value')
     expect(
       await post(`${cluster.restProxy}/v3/clusters/${clusterId}/topics/linked/records`, {
         value: { type: 'AVRO', data: 'a' },
@@ -224,13 +230,13 @@ describe('a schema with a write rule', () => {
     await post(`${cluster.schemaRegistry}/subjects/clear-value/versions`, { schema: SCHEMA })
     await createTopic('same', [RULE])
     await createTopic('evolved', [RULE], SCHEMA.replace('"string"', '"string","default":""'))
-    await start(['produce', 'clear', '--yes'], VALUE).result
-    await start(['export-records', 'clear', 'clear.ndjson']).result
+    await run(['produce', 'clear', '--yes'], VALUE)
+    await run(['export-records', 'clear', 'clear.ndjson'])
     for (const topic of ['same', 'evolved'])
-      expect((await start(['import', 'clear.ndjson', topic, '--dry-run']).result).stderr).toContain(REFUSAL)
-    await start(['import', 'clear.ndjson', 'same', '--yes', '--ignore-rule', 'hideCard']).result
-    await start(['export-records', 'same', 'ruled.ndjson']).result
-    await start(['import', 'ruled.ndjson', 'same', '--yes']).result
+      expect((await run(['import', 'clear.ndjson', topic, '--dry-run'])).stderr).toContain(REFUSAL)
+    await run(['import', 'clear.ndjson', 'same', '--yes', '--ignore-rule', 'hideCard'])
+    await run(['export-records', 'same', 'ruled.ndjson'])
+    await run(['import', 'ruled.ndjson', 'same', '--yes'])
     expect(await countRecords('same')).toBe(2)
   })
 
@@ -251,11 +257,11 @@ describe('a schema with a write rule', () => {
   it('is not passed in silence by records whose own schema has an empty rule set', async () => {
     await createTopic('open')
     await createTopic('closed', [RULE])
-    await start(['produce', 'open', '--yes'], `${VALUE}\n`).result
-    const copy = await start(['copy', 'open', 'closed', '--dry-run']).result
+    await run(['produce', 'open', '--yes'], `${VALUE}\n`)
+    const copy = await run(['copy', 'open', 'closed', '--dry-run'])
     expect(copy.stderr).toContain(REFUSAL)
-    await start(['export-records', 'open', 'open.ndjson']).result
-    expect((await start(['import', 'open.ndjson', 'closed', '--yes']).result).stderr).toContain(REFUSAL)
+    await run(['export-records', 'open', 'open.ndjson'])
+    expect((await run(['import', 'open.ndjson', 'closed', '--yes'])).stderr).toContain(REFUSAL)
   })
 
   it('fails a connector, whatever it tolerates', async () => {

@@ -280,8 +280,8 @@ it('keeps the rules, tags and settings that a file does not mention', async () =
 
 it('a local copy names a deleted version that becomes the latest, an open transaction and expired records', async () => {
   await register(sourceUrl, 'aged-value')
-  await loupe.run('topics create aged -c source -y'.split(' '))
-  await loupe.run(
+  await loupe.call('topics create aged -c source -y'.split(' '))
+  await loupe.call(
     'produce aged --partition 0 --timestamp 2020-01-01 --allow expired -c source -y'.split(' '),
     '"old"\n',
   )
@@ -297,7 +297,7 @@ it('a local copy names a deleted version that becomes the latest, an open transa
   await (await producer.transaction()).send(batch)
   await producer.disconnect()
   const line = 'local-copy source --records 100 --only topic:aged --only schema:aged-value -y'
-  expect((await loupe.run(line.split(' '))).stderr).toMatch(
+  expect((await loupe.call(line.split(' '))).stderr).toMatch(
     /older than its retention.*open transaction in aged-0.*latest version of aged-value differs/s,
   )
 })

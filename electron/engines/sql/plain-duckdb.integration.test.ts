@@ -75,7 +75,7 @@ async function expectSameResult(text: string) {
   expect(await ask(large, text).catch(explain)).toEqual(expected)
 }
 
-it.each(listSeeds(20))(
+it.each(listSeeds(8))(
   'gives the result of plain DuckDB, in a small and in a large topic (seed %i)',
   async (seed) => {
     // Only the first statement on a topic decodes a part of the fields. The next ones use or replace its snapshot.

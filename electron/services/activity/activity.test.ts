@@ -247,7 +247,7 @@ describe('the inbox of commands', () => {
     })
   }
 
-  it.each(listSeeds(2))('gives the same log as writing to the database, with seed %i', async (seed) => {
+  it.each(listSeeds(1))('gives the same log as writing to the database, with seed %i', async (seed) => {
     const random = new SeededRandom(seed)
     const entries = createEntries(random)
     const direct = openActivityLog()

@@ -60,7 +60,7 @@ describe('generated applications', () => {
     `'n' || in.id = out."The label"`,
   ]
 
-  it.each(listSeeds(6))('lists what the application did, seed %i', async (seed) => {
+  it.each(listSeeds(MATCHES.length))('lists what the application did, seed %i', async (seed) => {
     const random = new SeededRandom(seed)
     const outputsPerInput = 1 + random.below(2)
     const committed = [0, 1, 2].map(() => 30 + random.below(30))

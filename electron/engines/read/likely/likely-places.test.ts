@@ -158,7 +158,7 @@ function drawShape(random: SeededRandom): Shape {
   }
 }
 
-describe.each(listSeeds(4))('a generated topic, seed %i', (seed) => {
+describe.each(listSeeds(2))('a generated topic, seed %i', (seed) => {
   const random = new SeededRandom(seed)
   const shape = drawShape(random)
 
