@@ -1,6 +1,6 @@
 /**
  * Real consumers in the states that an engineer on call meets. What they log is the truth, and each summary must agree
- * with it or say that it does not know. The release tier also waits for 70 s, and repeats this on Apache Kafka.
+ * with it or say that it does not know. The release tier also watches for two minutes, and repeats this on Apache Kafka.
  */
 import { once } from 'node:events'
 import http from 'node:http'
@@ -43,7 +43,10 @@ const CLUSTERS: Record<string, () => Promise<{ bootstrap: string; stop: () => Pr
     }),
 }
 
-describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
+/** The clusters are watched at the same time, and the tests of one cluster run in their order. */
+const IN_ORDER = { concurrent: false }
+
+describe.concurrent.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
   const random = new SeededRandom(pickSeed())
   const resources = new AsyncDisposableStack()
   /** The timestamps of each partition's records. */
@@ -172,8 +175,9 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
   afterAll(() => resources.disposeAsync(), scaleTimeout(60_000))
 
   it('names the groups that are behind, and no other, from the first answer on', {
+    ...IN_ORDER,
     timeout: scaleTimeout(200_000),
-  }, async () => {
+  }, async ({ expect }) => {
     const startMs = Date.now()
     for (const seconds of IS_FULL_RUN ? [0, 1, 10, 125] : [0, 1]) {
       // A page asks again and again, which keeps the samples coming.
@@ -208,7 +212,7 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
     expect(sumBytes(proxy.take().filter(({ api }) => api === 'Fetch'))).toBeLessThan(60_000)
   })
 
-  it('gives the same answer in a command without the app', async () => {
+  it('gives the same answer in a command without the app', IN_ORDER, async ({ expect }) => {
     const alone = resources.adopt(createCommandFixture(), (each) => each.remove())
     const { stdout } = await alone.run(['health', '--bootstrap', bootstrap])
     // A stuck group comes first. The command cannot tell the silence of `behind` from an outage.
@@ -219,21 +223,25 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
     ])
   })
 
-  it('names a group that stands before old records which have only just arrived', async () => {
-    await fillTopic('late', HOUR_MS)
-    await owner.admin.alterGroupOffsets(
-      'late',
-      [0, 1].map((partition) => ({ topic: 'late', partition, offset: 1 })),
-    )
-    const listTitles = async () =>
-      (await client.health.check({ connectionId })).items.map(({ title }) => title)
-    // Well within the minute after which Loupe's own samples would show the delay.
-    await expect
-      .poll(listTitles, { timeout: 30_000 })
-      .toContainEqual(expect.stringMatching(/^late is .* behind/))
-  })
+  it(
+    'names a group that stands before old records which have only just arrived',
+    IN_ORDER,
+    async ({ expect }) => {
+      await fillTopic('late', HOUR_MS)
+      await owner.admin.alterGroupOffsets(
+        'late',
+        [0, 1].map((partition) => ({ topic: 'late', partition, offset: 1 })),
+      )
+      const listTitles = async () =>
+        (await client.health.check({ connectionId })).items.map(({ title }) => title)
+      // Well within the minute after which Loupe's own samples would show the delay.
+      await expect
+        .poll(listTitles, { timeout: 30_000 })
+        .toContainEqual(expect.stringMatching(/^late is .* behind/))
+    },
+  )
 
-  it('marks every lag that leaves out a partition without a commit', async () => {
+  it('marks every lag that leaves out a partition without a commit', IN_ORDER, async ({ expect }) => {
     await consumers.get('stuck')?.disconnect()
     const detail = await client.groups.get({ connectionId, groupId: 'stuck' })
     expect(detail.partitions).toHaveLength(logs.get('stuck')?.length ?? 0)
@@ -244,7 +252,7 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
       expect(lag).toMatchObject({ kind: 'atLeast', roughValue: 0, reason })
   })
 
-  it('reads again and skips what the plan of a reset said', async () => {
+  it('reads again and skips what the plan of a reset said', IN_ORDER, async ({ expect }) => {
     await consumers.get('behind')?.disconnect()
     const before = listWaiting('behind').length
     const times = logs.get('behind')?.flat() ?? []
@@ -289,8 +297,9 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
   if (!IS_FULL_RUN) return
 
   it('tells the webhook of a stuck group, and of a cluster that stops answering', {
+    ...IN_ORDER,
     timeout: scaleTimeout(150_000),
-  }, async () => {
+  }, async ({ expect }) => {
     const texts: string[] = []
     const server = http.createServer(
       (request, response) =>
