@@ -76,7 +76,7 @@ describe('a copy between topics', () => {
     })
     expect(await fixture.run(spec)).toMatchObject({
       state: 'done',
-      message: '3,002 records written to plain.',
+      counts: { written: 3_002 },
     })
     expect(await readPartitions(laptop, 'plain')).toEqual(await readPartitions(shop, 'plain'))
     expect(await fixture.services.groups.list({ connectionId: laptopId }, CALL_CONTEXT)).toMatchObject({
@@ -210,7 +210,7 @@ describe('a copy between topics', () => {
         .warnings
     }
     const readable = 'No rule masks these fields: n in merged.'
-    await expect(warningsOf('mask')).rejects.toThrow('keep only the last')
+    await expect(warningsOf('mask')).rejects.toMatchObject({ code: 'refused' })
     expect(await warningsOf('hash')).toEqual([readable])
     expect(await warningsOf('hash', { from: { type: 'offset', offset: 3 } })).toEqual([
       expect.stringContaining('contains no records'),
@@ -221,7 +221,10 @@ describe('a copy between topics', () => {
     const source = await fill('aged', [{ timestampMs: 5 }, ...numbered(10_000)])
     await createTopic(laptop, 'aged', { configs: { 'retention.ms': '86400000' } })
     const target = toLaptop('aged')
-    await expect(fixture.plan({ source, target })).rejects.toThrow('retention of aged')
+    await expect(fixture.plan({ source, target })).rejects.toMatchObject({
+      code: 'refused',
+      choices: expect.arrayContaining([expect.objectContaining({ option: 'allow', value: 'expired' })]),
+    })
     // With a filter, only the run can tell whether the old record is copied.
     const stopped = await fixture.run({ source, target, predicate: 'true' })
     expect(stopped).toMatchObject({ state: 'failed', counts: { written: 0, skipped: 0 } })

@@ -160,11 +160,11 @@ it('says where a trace is incomplete', async () => {
   expect(busy?.records).toHaveLength(100)
   expect(busy).toMatchObject({
     wasSearched: true,
-    caveats: [{ message: 'Only the newest 100 matches are shown.' }],
+    caveats: [{ code: 'limited', message: expect.stringContaining('100') }],
   })
   expect(gone).toMatchObject({
     wasSearched: false,
-    caveats: [{ message: expect.stringContaining('does not exist') }],
+    caveats: [{ code: 'unreadable' }],
   })
 })
 
@@ -216,9 +216,7 @@ it('reads in rounds, newest first, sends matches at once, and lists what its bud
     topics.map(() => ({ records: offsets, caveats: [] })),
   )
   const cut = await traceWithBudget(false)
-  const caveats = [
-    { code: 'limited', message: expect.stringMatching(/has not read the oldest \d+ records of 1,000/) },
-  ]
+  const caveats = [{ code: 'limited', message: expect.stringMatching(/\d+ records of 1,000/) }]
   expect(cut.filter(({ type }) => type !== 'matches').slice(1)).toMatchObject([
     { type: 'budget' },
     { caveats },
@@ -285,14 +283,14 @@ it('names the topics that the user may not read or describe, and traces the othe
     {
       records: [],
       wasSearched: false,
-      caveats: [{ message: expect.stringContaining('not authorized to describe') }],
+      caveats: [{ code: 'unreadable' }],
     },
     {
       records: [],
       wasSearched: false,
-      caveats: [{ message: expect.stringContaining('needs the operation Read') }],
+      caveats: [{ code: 'unreadable', message: expect.stringContaining('Read') }],
     },
-    { records: [{ offset: 0 }], caveats: [{ message: expect.stringContaining('only the groups') }] },
+    { records: [{ offset: 0 }], caveats: [{ code: 'hidden' }] },
   ])
 })
 

@@ -31,7 +31,7 @@ it('warns only while an open transaction holds back records of a copy', async ()
 
   expect(await fixture.run({ source, target })).toMatchObject({
     counts: { written: 2 },
-    caveats: [{ message: expect.stringContaining('in held-0 holds back up to 3 records') }],
+    caveats: [{ code: 'held-back', message: expect.stringMatching(/held-0.* 3 records/) }],
   })
   expect(await warningsOf({ to: { type: 'offset', offset: 3 } })).toContain('up to 1 record,')
   expect(await warningsOf({ to: { type: 'offset', offset: 2 } })).not.toContain('holds back')

@@ -253,10 +253,7 @@ describe('a topic that changes while the message browser shows it', () => {
     })
     await expect(
       messagesService.get({ ...recordAddress, topicId: oldRow?.topicId ?? null }, context()),
-    ).rejects.toMatchObject({
-      code: 'not-found',
-      message: expect.stringMatching(/deleted and created again/),
-    })
+    ).rejects.toMatchObject({ code: 'not-found' })
   })
 
   it('can still be read after the partition leader is killed', async () => {

@@ -5,7 +5,7 @@ import { SeededRandom } from '#broker/base/random'
 import type { KafkaClient } from '#broker/client'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { type Caveat, listMessages } from '#contract/caveat'
+import { type Caveat } from '#contract/caveat'
 import type { ScanInput } from '#contract/kafka/messages'
 import type { ConnectionId } from '#contract/values'
 import type { Backend } from '../../electron/cli/call.ts'
@@ -46,7 +46,7 @@ afterAll(() => resources.disposeAsync())
 async function runCommand(...args: string[]) {
   const result = await runInProcess([...args, '-c', 'Shop', '--data-dir', dataDirectory, '--format', 'json'])
   expect(result.exitCode, result.stderr).toBe(0)
-  return { text: result.stdout, notes: result.stderr.replace(/^loupe: \d+ rows?.*\n/m, '') }
+  return { text: result.stdout, caveats: result.caveats }
 }
 
 async function callTool(name: string, input: object) {
@@ -61,19 +61,19 @@ async function callTool(name: string, input: object) {
 
 /** Continues the scan as the page does, until it has no rest. */
 async function readPages(input: ScanInput) {
-  const answer = { text: '', notes: '' }
+  const answer = { text: '', caveats: new Array<Caveat>() }
   let { ranges } = input
   do {
     for await (const event of backend.client.messages.scan({ ...input, ...(ranges && { ranges }) })) {
       if (event.type === 'records') answer.text += event.records.map(({ value }) => value.text).join()
-      else if (event.type === 'progress') answer.notes += event.caveats.map(({ message }) => message).join()
+      else if (event.type === 'progress') answer.caveats.push(...event.caveats)
       else ranges = event.rest
     }
   } while (ranges?.length)
   return answer
 }
 
-const READERS: Record<string, (topic: string) => Promise<{ text: string; notes: string }>> = {
+const READERS: Record<string, (topic: string) => Promise<{ text: string; caveats: readonly Caveat[] }>> = {
   'newest pages': (topic) =>
     readPages({ ...DEFAULT_SCAN_INPUT, connectionId, topic, order: 'newest', limit: 3 }),
   'oldest pages': (topic) => readPages({ ...DEFAULT_SCAN_INPUT, connectionId, topic, limit: 3 }),
@@ -84,7 +84,7 @@ const READERS: Record<string, (topic: string) => Promise<{ text: string; notes: 
   assistant: async (topic) => {
     const { records, caveats = [], isComplete } = await callTool('search_records', { topic, limit: 200 })
     expect(isComplete).toBe(caveats.length === 0)
-    return { text: JSON.stringify(records), notes: listMessages(caveats).join() }
+    return { text: JSON.stringify(records), caveats }
   },
 }
 
@@ -141,14 +141,15 @@ async function waitForMarkers(topic: string) {
 it.each(listSeeds(2))('names an open transaction, and says nothing after its end: seed %i', async (seed) => {
   const topic = `orders${seed}`
   const { visibleItems, allItems, heldPartition, open } = await writeTopic(topic, new SeededRandom(seed))
-  const caveat = new RegExp(`open transaction in ${topic}-${heldPartition} holds back.* id open-${topic}`)
+  const names = new RegExp(`${topic}-${heldPartition} .* open-${topic}`)
+  const caveat = expect.objectContaining({ code: 'held-back', message: expect.stringMatching(names) })
   await waitForMarkers(topic)
-  for (const { name, text, notes } of await askReaders(topic)) {
+  for (const { name, text, caveats } of await askReaders(topic)) {
     expect.soft(listItems(text), name).toEqual(visibleItems)
-    expect.soft(notes, name).toMatch(caveat)
+    expect.soft(caveats, name).toContainEqual(caveat)
   }
   const otherPartition = String((heldPartition + 1) % PARTITION_COUNT)
-  expect((await runCommand('consume', topic, '-p', otherPartition)).notes).not.toContain('transaction')
+  expect((await runCommand('consume', topic, '-p', otherPartition)).caveats).toEqual([])
 
   let hasReported = false
   const tail = backend.client.messages.scan({
@@ -160,14 +161,14 @@ it.each(listSeeds(2))('names an open transaction, and says nothing after its end
   for await (const event of tail) {
     if (event.type !== 'progress' || hasReported === event.caveats.length > 0) continue
     if (hasReported) break
-    expect(event.caveats).toMatchObject([{ code: 'held-back', message: expect.stringMatching(caveat) }])
+    expect(event.caveats).toEqual([caveat])
     hasReported = true
     await open.commit()
   }
 
   await waitForMarkers(topic)
-  for (const { name, text, notes } of await askReaders(topic)) {
-    expect.soft({ items: listItems(text), notes }, name).toEqual({ items: allItems, notes: '' })
+  for (const { name, text, caveats } of await askReaders(topic)) {
+    expect.soft({ items: listItems(text), caveats }, name).toEqual({ items: allItems, caveats: [] })
   }
 })
 

@@ -271,7 +271,7 @@ it('prints a saved view and its file, and names a field that no record has', asy
     `\ufeff${formatViewFile(view).replaceAll('\n', '\r\n')}`,
   )
   const run = (...args: string[]) => loupe.call(['consume', 'tanks', '-b', cluster.bootstrap, ...args])
-  expect(await run('--view', 'full tanks', '--format', 'csv', '--spreadsheet')).toEqual({
+  expect(await run('--view', 'full tanks', '--format', 'csv', '--spreadsheet')).toMatchObject({
     status: 0,
     stdout:
       'partition,offset,note,litres,gone\r\n0,3,"a,b",10,\r\n0,2,"",9007199254740992,\r\n0,0,\'=1,9007199254740993,\r\n',

@@ -241,7 +241,7 @@ it('asks about the offsets of a deleted connector, and starts over', async () =>
   await expect.poll(countRecords, { timeout: WAIT_TIMEOUT_MS }).toBe(3)
   await run('connectors delete thrice --yes')
   const refused = await run('apply - --yes', text)
-  expect(refused.status).not.toBe(0)
+  expect(refused.status).toBe(3)
   expect(refused.stderr).toMatch(/thrice.*--offsets continue.*--offsets start-over/s)
   expect((await run('plan - --offsets start-over', text)).stdout).toMatch(/offsets .* discarded/)
   expect(await listActions('apply - --yes --offsets start-over', text)).toEqual(['Create connector thrice'])

@@ -172,9 +172,13 @@ it('applies the rules of a copy inside, and refuses an Any that they cannot sear
 
 it('reports an Any without a schema, until its type is registered', async () => {
   const query = async () => app.run('SELECT protoData FROM unknown')
-  expect((await query()).notes.join()).toContain('has no schema')
-  expect((await run('consume', 'unknown', '--filter', 'protoData.id = REF-4711')).stderr).toContain(
-    'has no schema',
+  const undecoded = expect.objectContaining({
+    code: 'undecoded',
+    message: expect.stringContaining('acme.Refund'),
+  })
+  expect((await query()).caveats).toContainEqual(undecoded)
+  expect((await run('consume', 'unknown', '--filter', 'protoData.id = REF-4711')).caveats).toContainEqual(
+    undecoded,
   )
   await register('money', 'syntax = "proto3"; package acme; message Money { string currency = 1; }')
   await register(

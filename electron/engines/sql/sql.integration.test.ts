@@ -122,7 +122,7 @@ describe('reading topics', () => {
   it('adds a note if a query with the scope `newest` reads only part of the topic', async () => {
     expect(await app.run('SELECT count(*), max(n) FROM events', { scope: 'newest' })).toMatchObject({
       rows: [['10000', '11999']],
-      notes: [expect.stringContaining('10,000 of 12,000')],
+      caveats: [{ code: 'sampled', message: expect.stringContaining('10,000 of 12,000') }],
     })
   })
 
@@ -257,7 +257,7 @@ describe('results', () => {
     const maskedResult = await app.run(text, { scope: 'snapshot' })
     expect(maskedResult).toMatchObject({
       rows: [['1', ...Array(3).fill(expect.stringMatching(/^••••[\w-]{12}$/))]],
-      notes: [expect.stringContaining('Masking')],
+      caveats: [{ code: 'masked' }],
     })
     await expect(sql.rows({ runId, offset: 0 }, CALL_CONTEXT)).rejects.toThrow('masking')
     await expect(sql.export({ runId, format: 'csv', file: 'people.csv' }, CALL_CONTEXT)).rejects.toThrow(

@@ -17,7 +17,7 @@ it('runs tasks with the same name in order, and others at once', async () => {
   const later = take(['a', 'b'])
   await take(['c'])
   stop.abort()
-  await expect(stopped).rejects.toThrow()
+  await expect(stopped).rejects.toBe(stop.signal.reason)
   await take(['d'])
   expect(events).toEqual(['c', 'd'])
   release()

@@ -79,7 +79,7 @@ describe('schema registry changes', () => {
   it('say so if the check for misread data has failed', async () => {
     await apply(registerSchemaChange('unchecked', ['id', 'total']))
     expect((await preview(registerSchemaChange('unchecked', ['id'])))?.caveats).toMatchObject([
-      { message: expect.stringContaining('could not check') },
+      { code: 'risk', message: expect.stringMatching(/^unchecked: /) },
     ])
   })
 

@@ -114,7 +114,10 @@ it.each(listSeeds(8))('leaves exactly the firing alerts open in PagerDuty (seed 
     else if (choice < 7) isDown = !isDown
     else if (choice === 7) app.restart()
     else if (choice === 8) await app.set({ url: null })
-    else await save(random.below(2) === 0 ? 'first' : 'second').catch(() => expect(isDown).toBe(true))
+    else
+      await save(random.below(2) === 0 ? 'first' : 'second').catch((error: unknown) =>
+        expect([isDown, String(error)]).toEqual([true, expect.stringContaining('503')]),
+      )
     app.clock.advance(random.below(4) === 0 ? 7_200_000 : 1)
     await whenAttempted()
   }
