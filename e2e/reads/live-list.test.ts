@@ -3,7 +3,7 @@
  * match, or says that it lacks some. The UI's session runs against a real cluster; the test knows what it has written.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, it } from 'vitest'
 import { assert } from '#broker/base/assert'
 import { SeededRandom } from '#broker/base/random'
 import type { RunningCluster } from '#broker/launch'
