@@ -16,7 +16,7 @@ import { createTopics } from '../protocol/generated/create-topics.ts'
 import { fetch } from '../protocol/generated/fetch.ts'
 import { metadata } from '../protocol/generated/metadata.ts'
 import { produce } from '../protocol/generated/produce.ts'
-import { KafkaError } from '../protocol/kafka-error.ts'
+import { errorNameOf, KafkaError } from '../protocol/kafka-error.ts'
 import type { Uuid } from '../protocol/reader.ts'
 import { type BatchInput, encodeBatch } from '../protocol/record-batch-records.ts'
 import type { NodeSecurity } from '../server/cluster/node-security.ts'
@@ -241,9 +241,9 @@ export class ClusterFixture {
       { version: 7, ...(options.timeoutMs === undefined ? {} : { timeoutMs: options.timeoutMs }) },
     )
     const topic = response.topics[0]
-    if (topic === undefined || topic.errorCode !== 0) {
-      throw new KafkaError('UNKNOWN_SERVER_ERROR', `topic ${name}: ${topic?.errorMessage ?? 'no response'}`)
-    }
+    assert(topic !== undefined, 'the CreateTopics response must contain the topic')
+    if (topic.errorCode !== 0)
+      throw new KafkaError(errorNameOf(topic.errorCode), `topic ${name}: ${topic.errorMessage}`)
     const waitForBrokers = options.waitForBrokers ?? this.brokerIds
     for (const brokerId of waitForBrokers) await this.#waitUntil(() => this.#hasTopic(topic, brokerId))
     return topic.topicId
@@ -270,7 +270,7 @@ export class ClusterFixture {
   /** Kills a broker or controller and starts it again with the same disk. */
   async restart(nodeId: number): Promise<void> {
     this.#networkView(nodeId).isolate()
-    await this.#requireNode(nodeId).stop()
+    await this.#requireNode(nodeId).stop({ isControllerUp: false })
     const start = nodeId >= FIRST_CONTROLLER_ID ? startControllerNode : startBrokerNode
     this.#nodes.set(nodeId, await start(...this.#prepareNodeStart(nodeId)))
   }

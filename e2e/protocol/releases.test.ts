@@ -39,7 +39,7 @@ describe.each(['2.8', '3.9'])('a cluster that behaves like Kafka %s', (kafkaVers
     await producer.connect()
     await producer.send({ topic, messages: [{ value: 'a' }, { value: 'b' }] })
     await producer.disconnect()
-    const consumer = kafka.consumer({ groupId: uniqueName('old-group') })
+    const consumer = kafka.consumer({ groupId: uniqueName('old-group'), maxWaitTimeInMs: 50 })
     await consumer.connect()
     await consumer.subscribe({ topic, fromBeginning: true })
     const receivedValues: string[] = []

@@ -16,7 +16,7 @@ let releaseSyncs: () => void = () => {}
 async function startCluster(brokerCount: number): Promise<ClusterFixture> {
   cluster = await ClusterFixture.start({
     brokers: brokerCount,
-    configs: { 'replica.fetch.backoff.ms': '20' },
+    configs: { 'replica.fetch.backoff.ms': '20', 'controlled.shutdown.enable': 'false' },
   })
   return cluster
 }
