@@ -185,7 +185,7 @@ describe('rules', () => {
         topic: 'refused',
         messages: [0, 1, 2, 3].map((partition) => ({ partition, value: 'x' })),
       }),
-    ).rejects.toThrow()
+    ).rejects.toMatchObject({ type: 'INVALID_RECORD' })
     await expect.poll(() => countRecords('refused', 4), WAIT).toBe(3)
     expect(await countRecords('refused', 1)).toBe(0)
   })

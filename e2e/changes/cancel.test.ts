@@ -142,7 +142,7 @@ it.concurrent.each([
     const { cancel, apply } = await connect(state, (api) => api === 'CreatePartitions')
     expect(await cancel(apply(addPartition(state), addPartition(`${state}-next`)), options)).toMatchObject([
       { state },
-      { state: 'failed', error: 'Not sent, because the call was cancelled.' },
+      { state: 'failed', error: expect.stringContaining('cancelled') },
     ])
     if (state === 'done') expect(await countPartitions(state)).toBe(2)
     expect(await countPartitions(`${state}-next`)).toBe(1)

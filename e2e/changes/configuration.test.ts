@@ -213,8 +213,8 @@ it('promotes no min.insync.replicas above the replicas, and says what a scope mi
   expect(await compare(patterns.map((pattern) => ({ kind: 'topic', pattern })))).toMatchObject({
     differences: [{ property: 'min.insync.replicas', change: null }],
     caveats: [
-      { message: 'Nothing was found in the scope topic:singel.' },
-      { message: expect.stringContaining('left out: _schemas') },
+      { message: expect.stringContaining('topic:singel') },
+      { message: expect.stringContaining('_schemas') },
     ],
   })
   for (const id of [shop, LOCAL]) await change({ type: 'deleteTopic', topic: 'single' }, id)

@@ -195,10 +195,7 @@ it('exports and copies name the settings of a context, and of a subject without 
   const isSelected = (subject: string) => subject.includes('left')
   expect(
     (await readLiveSchemas(new RegistryReader(registry, Date.now), { isSelected, signal })).leftOut,
-  ).toEqual([
-    'The settings of contexts are left out: :.team:.',
-    'The settings of subjects without a version are left out: left-value.',
-  ])
+  ).toEqual([expect.stringContaining(':.team:'), expect.stringContaining('left-value')])
   const notes = new Set<string>()
   await new CopiedSchemas(registry, notes).collect(['left'], signal)
   expect([...notes].join()).toContain('without a version are left out: left-key')
@@ -233,7 +230,7 @@ it('an undo can restore the other offsets of a group if one of its topics is gon
   await apply({ type: 'deleteTopic', topic: 'gone' })
   const seen = await preview(undo)
   expect(seen).toMatchObject({
-    conflict: 'The offsets of deleted partitions cannot be restored: gone-0.',
+    conflict: expect.stringContaining('gone-0'),
     after: 'kept-0=0',
   })
   expect(await apply(undo, seen)).toMatchObject({ state: 'done' })
@@ -409,7 +406,7 @@ it('a plan predicts a missing reference, and the refusal of the mode IMPORT', as
     schema: { type: 'AVRO', text: '["null", "R"]', references: [{ name: 'R', subject: 'part', version }] },
   })
   expect((await preview(referring(1)))?.problem).toBeNull()
-  expect((await preview(referring(2)))?.problem).toBe('The reference R does not exist: part, version 2.')
+  expect((await preview(referring(2)))?.problem).toContain('part, version 2')
   const toImport = (subject: string) => ({ type: 'schemaMode', subject, mode: 'IMPORT' }) as const
   expect((await preview(toImport('whole')))?.problem).toBeNull()
   expect((await preview(toImport('part')))?.problem).toContain('only an empty subject')

@@ -7,7 +7,7 @@ import { describeUserScramCredentials } from '#broker/protocol/generated/describ
 import { saltPassword } from '#broker/security/sasl/scram'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import type { AppClient } from '#contract'
-import { listMessages, selectCaveats } from '#contract/caveat'
+import { selectCaveats } from '#contract/caveat'
 import type { ConnectionId } from '#contract/values'
 import type { Backend } from '../../electron/cli/call.ts'
 import { openBackend } from '../../electron/cli/connection/backend.ts'
@@ -169,9 +169,7 @@ it('answers each call of a tool with the rights of that moment', async () => {
 
 it('exports what the login may read, and names the rest', async () => {
   const { caveats } = await client.configFiles.export({ connectionId, scopes: [] })
-  expect(listMessages(caveats)).toContainEqual(
-    expect.stringMatching(/^This export does not include users, ACLs and roles/),
-  )
+  expect(caveats).toContainEqual(expect.objectContaining({ code: 'hidden', subject: 'acls' }))
   const scopes = [{ kind: 'user', pattern: '*' } as const]
   await expect(client.configFiles.export({ connectionId, scopes })).rejects.toThrow('Describe permission')
 })

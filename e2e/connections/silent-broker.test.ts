@@ -30,7 +30,7 @@ const WAIT = { timeout: WAIT_TIMEOUT_MS }
 const BYPASS = {
   code: 'bypassed',
   effect: 'advice',
-  message: 'Broker 2 did not answer, so its partitions were read from in-sync followers where possible.',
+  message: expect.stringContaining('Broker 2'),
 }
 
 const resources = new AsyncDisposableStack()

@@ -16,7 +16,7 @@ describe('the native decoders', () => {
   it('decompress a block that lz4 1.9 wrote, and throw if the output exceeds the given size', () => {
     const block = Buffer.from('266162020060616261626162', 'hex')
     expect(getNativeLz4Decoder()?.(block, 18).toString()).toBe('ababababababababab')
-    expect(() => getNativeLz4Decoder()?.(block, 17)).toThrow()
+    expect(() => getNativeLz4Decoder()?.(block, 17)).toThrow('output is too small')
   })
 })
 

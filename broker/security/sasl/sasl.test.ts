@@ -52,7 +52,9 @@ describe('SCRAM', () => {
     ['a short proof', (finalMessage: string) => finalMessage.replace(/p=.*/, 'p=AAAA')],
     ['no proof', (finalMessage: string) => finalMessage.replace(/,p=.*/, '')],
   ])('rejects a final message with %s', async (_title, tamperWithFinalMessage) => {
-    await expect(logInWithScram('SCRAM-SHA-256', 'secret', tamperWithFinalMessage)).rejects.toThrow()
+    await expect(logInWithScram('SCRAM-SHA-256', 'secret', tamperWithFinalMessage)).rejects.toMatchObject({
+      errorName: 'SASL_AUTHENTICATION_FAILED',
+    })
   })
 
   it('rejects an unknown user and an invalid first message', async () => {

@@ -118,7 +118,10 @@ describe('a quorum of controllers', () => {
     await fixture.topic('orders')
     fixture.isolate(102)
     fixture.isolate(103)
-    await expect(fixture.topic('unheard', { timeoutMs: 1_000 })).rejects.toThrow()
+    // The error depends on which controller leads, and on whether it resigns before the timeout.
+    await expect(fixture.topic('unheard', { timeoutMs: 1_000 })).rejects.toMatchObject({
+      errorName: expect.toBeOneOf(['NETWORK_EXCEPTION', 'NOT_CONTROLLER', 'REQUEST_TIMED_OUT']),
+    })
     fixture.reconnect(102)
     await fixture.until(async () => (await fetchQuorumState(fixture).catch(() => null)) !== null)
     await fixture.topic('heard')
@@ -220,15 +223,9 @@ describe('the leader of the quorum', () => {
     assert(disk !== undefined, 'the controller has a disk')
     disk.delaySync = (path) =>
       path.includes('__cluster_metadata') ? Promise.reject(new DiskError('IO', path, 'injected')) : null
-    await expect(fixture.topic('refused')).rejects.toThrow()
+    await expect(fixture.topic('refused')).rejects.toMatchObject({ errorName: 'NOT_CONTROLLER' })
     disk.delaySync = () => null
-    await fixture.until(async () => {
-      try {
-        await fixture.topic('taken')
-        return true
-      } catch {
-        return false
-      }
-    })
+    await fixture.until(async () => (await fetchQuorumState(fixture))?.leaderId === 101)
+    await fixture.topic('taken')
   })
 })

@@ -82,7 +82,8 @@ describe('a cluster that advertises an older release', () => {
     })
     // The controller can answer before the broker knows the topic.
     const batch = { records: [{ timestampMs: Date.now(), key: null, value: null }] }
-    await fixture.until(async () => (await fixture.produce('old', batch, { version: 3 })).errorCode === 0)
+    await expect.poll(() => fixture.fetch('old', 0, { version: 4 })).toMatchObject({ errorCode: 0 })
+    expect(await fixture.produce('old', batch, { version: 3 })).toMatchObject({ errorCode: 0 })
     const partitions = [{ partitionIndex: 0, timestamp: -1 }]
     expect(
       await fixture.call(listOffsets, { replicaId: -1, topics: [{ name: 'old', partitions }] }, oldest),
@@ -91,7 +92,9 @@ describe('a cluster that advertises an older release', () => {
     })
     await fixture.stop()
     const { fixture: newer } = await startAndGetApiVersions('4.0')
-    await expect(newer.call(describeConfigs, { resources: [] }, { version: 0 })).rejects.toThrow()
+    await expect(newer.call(describeConfigs, { resources: [] }, { version: 0 })).rejects.toMatchObject({
+      errorName: 'NETWORK_EXCEPTION',
+    })
   })
 
   it('rejects the consumer group protocol (KIP-848) for Kafka 3.9', async () => {

@@ -105,7 +105,7 @@ describe('a log after a crash', () => {
     for (let changeCount = 0; changeCount < 15; changeCount += 1) {
       const { disk, log } = await openFilled()
       disk.fileChangesUntilKill = changeCount
-      expect(() => log.truncateFullyAndStartAt(0)).toThrow()
+      expect(() => log.truncateFullyAndStartAt(0)).toThrow('the process was killed')
       expect(textOf(disk.clone())).toMatch(/^a(b(cd?)?)?$/)
     }
   })

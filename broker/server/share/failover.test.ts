@@ -100,7 +100,10 @@ describe('failover', () => {
       [12, 12, 2],
       [13, 19, 1],
     ])
-    await expect(member.acknowledge([{ first: 5, last: 5, types: [ACK.accept] }])).rejects.toThrow()
+    // The share session of the first member has ended with its connection to the failed leader.
+    await expect(member.acknowledge([{ first: 5, last: 5, types: [ACK.accept] }])).rejects.toMatchObject({
+      errorName: 'NETWORK_EXCEPTION',
+    })
   })
 
   it('keeps all confirmed acknowledgements after the share coordinator has failed', async () => {

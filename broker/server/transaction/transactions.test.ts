@@ -61,6 +61,16 @@ async function sendEndTxn(
   return { ...response, error: errorNameOf(response.errorCode) }
 }
 
+/** Repeats a request as a client does while the previous transaction completes. Any other error fails the test. */
+async function expectAfterCompletion(fixture: ClusterFixture, send: () => Promise<string>): Promise<void> {
+  let errorName = ''
+  await fixture.until(async () => {
+    errorName = await send()
+    return errorName !== 'CONCURRENT_TRANSACTIONS'
+  })
+  expect(errorName).toBe('NONE')
+}
+
 describe('a transaction', () => {
   it('completes when the full disk of its coordinator has space again', async () => {
     const fixture = await startCluster()
@@ -119,15 +129,16 @@ describe('a transaction', () => {
     await fixture.topic('orders')
     let producer: ProducerIdAndEpoch = await initProducer(fixture)
     for (const [round, isCommit] of [true, false, true].entries()) {
-      await fixture.until(
-        async () =>
-          (await produceInTxn(fixture, producer, { value: `v${round}`, sequence: 0, version: 12 })) ===
-          'NONE',
+      await expectAfterCompletion(fixture, () =>
+        produceInTxn(fixture, producer, { value: `v${round}`, sequence: 0, version: 12 }),
       )
       const response = await endTransaction(fixture, producer, isCommit, 5)
       expect(response).toMatchObject({ error: 'NONE', producerEpoch: producer.producerEpoch + 1 })
       // A client that did not receive the response repeats the request with the old epoch.
-      await fixture.until(async () => (await endTransaction(fixture, producer, isCommit, 5)).error === 'NONE')
+      await expectAfterCompletion(
+        fixture,
+        async () => (await endTransaction(fixture, producer, isCommit, 5)).error,
+      )
       producer = response
     }
     await fixture.until(async () => (await readCommittedValues(fixture)).length === 2)
@@ -302,7 +313,7 @@ describe('a transaction', () => {
       produceInTxn(fixture, producer, { value: 'v', sequence: 0, version: 12 })
     expect(await produceAs(firstProducer)).toBe('NONE')
     const secondProducer = await endTransaction(fixture, firstProducer, true, 5)
-    await fixture.until(async () => (await produceAs(secondProducer)) === 'NONE')
+    await expectAfterCompletion(fixture, () => produceAs(secondProducer))
     const sendAbortMarker = async (transactionVersion: number) => {
       const { producerId, producerEpoch } = secondProducer
       const topics = [{ name: 'orders', partitionIndexes: [0] }]
@@ -344,8 +355,9 @@ describe('a transaction', () => {
     fixture.reconnect(ordersLeaderId)
     await fixture.until(async () => (await readCommittedValues(fixture, ordersLeaderId)).length === 1)
     fixture.reconnect(followerId)
-    await fixture.until(
-      async () => (await sendEndTxn(fixture, coordinatorId, producer, true)).error === 'NONE',
+    await expectAfterCompletion(
+      fixture,
+      async () => (await sendEndTxn(fixture, coordinatorId, producer, true)).error,
     )
   })
 

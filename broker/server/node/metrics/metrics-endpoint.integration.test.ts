@@ -64,7 +64,7 @@ it('counts records, bytes, requests and errors exactly, and removes the metrics 
   const producer = client.producer()
   const record = { topic: 'orders', partition: 0, key: Buffer.from('k'), value: Buffer.alloc(100) }
   for (let index = 0; index < 50; index += 1) await producer.send(record)
-  await expect(producer.send({ ...record, key: null })).rejects.toThrow()
+  await expect(producer.send({ ...record, key: null })).rejects.toMatchObject({ errorName: 'INVALID_RECORD' })
   expect(await readTopicMeterCount('MessagesIn')).toBe(50)
   expect(await readTopicMeterCount('NoKeyCompactedTopicRecords')).toBe(1)
   expect(await readTopicMeterCount('BytesIn')).toBe(
