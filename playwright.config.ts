@@ -7,6 +7,8 @@ const MAIN_USER_FLOWS = [/@electron|@desktop/, /(main-tasks|restored-state)\.spe
 /** End-to-end tests of the app, over HTTP in Chromium and in Electron. */
 export default defineConfig({
   testDir: 'e2e/ui',
+  // Node loads the files itself. Playwright's Babel takes several times as long for the Kafka client that most tests import.
+  build: { external: ['**/*.ts'] },
   fullyParallel: false,
   // One app and its page do not keep two cores busy.
   workers: 2,
