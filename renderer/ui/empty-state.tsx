@@ -44,7 +44,7 @@ export function ErrorState({
   const [areDetailsOpen, setAreDetailsOpen] = useState(false)
   const detailEntries = Object.entries(details ?? {})
   return (
-    <div className="empty-state error-state" role="alert">
+    <div className="empty-state error-state" role="alert" data-code={details?.['code']}>
       <p className="empty-title">{title}</p>
       <p className="empty-text">{message}</p>
       <div className="empty-action row">

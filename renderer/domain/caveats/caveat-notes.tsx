@@ -36,6 +36,7 @@ export function CaveatNotes({ caveats = [], renderActions }: CaveatNotesProps) {
         <Notice
           key={`${caveat.code} ${caveat.message}`}
           role="status"
+          code={caveat.code}
           tone={caveat.effect === 'advice' ? 'neutral' : 'notice'}
         >
           <span className="fill">{toVisibleText(caveat.message.replaceAll(/\s+/g, ' '))}</span>

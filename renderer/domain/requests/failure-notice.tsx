@@ -1,4 +1,4 @@
-import { type Choice, listChoices } from '#contract/errors'
+import { AppError, type Choice, listChoices } from '#contract/errors'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { errorMessage } from './describe-error.tsx'
@@ -14,7 +14,11 @@ export interface FailureNoticeProps {
 export function FailureNotice({ error, onChoose }: FailureNoticeProps) {
   const choices = listChoices(error)
   return (
-    <Notice role="alert" tone={choices.length === 0 ? 'bad' : 'notice'}>
+    <Notice
+      role="alert"
+      tone={choices.length === 0 ? 'bad' : 'notice'}
+      code={error instanceof AppError ? error.code : undefined}
+    >
       <div className="failure-notice">
         <span>{errorMessage(error)}</span>
         {choices.map((choice) => (
