@@ -1,4 +1,5 @@
 /** Helpers that create the topics and records for UI tests. */
+import { expect } from '@playwright/test'
 import { KafkaClient } from '#broker/client'
 import { systemRuntime } from '#broker/system'
 
@@ -45,4 +46,19 @@ export async function createTopic(client: KafkaClient, topic: NewTopic): Promise
     ),
   )
   await producer.close()
+}
+
+/** Waits until the partitions of a topic without transactions contain at least this many records. */
+export function waitForRecords(bootstrapServers: string, topic: string, count: number): Promise<void> {
+  return withKafkaClient(bootstrapServers, async (client) => {
+    const countRecords = async () => {
+      const { partitions = [] } =
+        (await client.metadata({ topics: [topic], fresh: true })).topics.get(topic) ?? {}
+      const ends = await client.admin.listOffsets(
+        partitions.map(({ partition }) => ({ topic, partition, timestampMs: -1 })),
+      )
+      return ends.reduce((sum, { offset }) => sum + offset, 0)
+    }
+    await expect.poll(countRecords, `the records of ${topic}`).toBeGreaterThanOrEqual(count)
+  })
 }

@@ -1,262 +1,208 @@
 /**
- * Opens the daily screens and the main dialogs in a window of the default size, with the demo's data, long names and the
- * inspector open. A full run opens every route and each of its views, also dark in a small window. It fails on a cut title
- * or header, on overlapping or clipped controls, on a needless scrollbar at the default size, on lost focus, and on a
- * serious finding of axe. No test depends on another.
+ * Visits the daily screens and the main dialogs of a company's cluster once, in the default window. It reads their names as a
+ * person does, also in a large window. It fails on two names that look the same, on text that is cut without a sign, and on a
+ * name that is cut beside unused room. It then opens the inspector, and checks the layout and the accessibility.
  */
+import fs from 'node:fs'
 import path from 'node:path'
-import type { Locator, Page } from '@playwright/test'
-import { KafkaClient } from '#broker/client'
-import { systemRuntime } from '#broker/system'
-import { IS_FULL_RUN } from '#broker/testing/full-run'
+import type { Page } from '@playwright/test'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
-import { toResetInput } from '#logic/changes/single-change'
+import { openAppCluster } from '../../../electron/testing/company/app-cluster.ts'
+import {
+  COMPANY_SIZES,
+  type CompanyCluster,
+  FURTHEST_BEHIND_GROUP,
+  fillCompany,
+} from '../../../electron/testing/company/company.ts'
+import { LARGE_TOPICS } from '../../../electron/testing/company/large-topics.ts'
+import {
+  RUNNING_GROUP,
+  RUNNING_PRODUCER,
+  runCompanyClients,
+} from '../../../electron/testing/company/running-clients.ts'
+import { registerSchema } from '../../../electron/testing/company/service-calls.ts'
 import { expect, type LoupeApp, test } from '../fixtures.ts'
 import { findViolations } from './accessibility.ts'
-import { findClippedControls } from './clipping.ts'
-import { createTopic } from './kafka-client.ts'
-import { findCutHeadings, findLostFocus, findNeedlessScrollbars, findOverlaps, findSpills } from './layout.ts'
-import { readBrokerAddress } from './local-cluster.ts'
-import { readRegistryUrl, registerSchema } from './schema-registry.ts'
+import {
+  checkAccessibility,
+  checkLayout,
+  checkNames,
+  checkWhole,
+  DEFAULT_WINDOW,
+  findButton,
+  findProblems,
+  inspectFirstRow,
+  openScreen,
+  showWindow,
+  visitDialog,
+  waitForContent,
+} from './check-screen.ts'
+import { DAILY_SCREENS, MIRROR_SCREENS, RARE_SCREENS } from './demo-screens.ts'
+import {
+  createLongNames,
+  GROUP_PAGE,
+  LONG_CLIENT,
+  LONG_SCHEMA,
+  LONG_SUBJECT,
+  LONG_TOPIC,
+  NAMING_DIALOGS,
+  OTHER_DIALOGS,
+  SUBJECT_PAGE,
+  TOPIC_PAGE,
+} from './long-names.ts'
+import { findCutTexts, findUnreadable } from './names.ts'
 import { saveScreenshot } from './screenshot.ts'
-import { goToRoute, openView, waitForLocalCluster } from './shell.ts'
-import { callLocal, createConnector, mirrorToStandby, runSql } from './workloads.ts'
+import { goTo, goToRoute, openView, waitForLocalCluster } from './shell.ts'
 
-test.describe.configure({ mode: 'parallel' })
-test.use({ brokerCount: 3, hasDemo: true, sampleSeconds: 5 })
+test.describe.configure({ mode: 'default', timeout: scaleTimeout(180_000) })
+test.use({ sampleSeconds: 5 })
 
-/** Electron's window, without its menu bar. */
-const DEFAULT_WINDOW = { width: 1280, height: 772, colorScheme: 'light' } as const
-const SMALL_WINDOW = { width: 1100, height: 700, colorScheme: 'dark' } as const
-const WINDOWS = IS_FULL_RUN ? [DEFAULT_WINDOW, SMALL_WINDOW] : [DEFAULT_WINDOW]
+const TOPIC = 'prod.eu-west-1.billing.payment-authorization-events.v1'
+const CONNECTOR = 'prod-eu-west-1-billing-customer-account-events-to-datalake-sink'
+const TABLE = 'BILLING_PAYMENT_AUTHORIZATIONS_BY_EVENTTYPE_TOTALS'
 
-const TOPIC = 'eu-central-1.payments.settlement-reconciliation.card-authorisations.v12.dead-letters'
-const GROUP = 'settlement-reconciliation-service.card-authorisations.eu-central-1.blue'
-const CLIENT = 'settlement-reconciliation-service-card-authorisations-producer'
-const CONNECTOR = 'card-authorisations-to-the-settlement-archive-eu-central-sink'
-const TABLE = 'AUTHORISATIONS_BY_CUSTOMER_AND_SETTLEMENT_PERIOD'
+const DIALOG = '[role="dialog"]'
 
-const MIRROR = 'local-cluster-to-standby-source'
-
-const TOPIC_PAGE = `/c/local/topics/${TOPIC}`
-const GROUP_PAGE = `/c/local/groups/${GROUP}`
-const QUERY = `CTAS_${TABLE}_1`
-
-/** Marks a second visit of a page, whose other views need not be opened again. */
-const ALREADY_SEEN = {}
-
-/** Each route, a text that appears when its data has loaded, and such texts for some of the page's other views. */
-type Screen = readonly [route: string, text: string, views?: Readonly<Record<string, string>>]
-
-const DAILY_SCREENS: readonly Screen[] = [
-  ['/c/local/overview', 'clicks'],
-  ['/c/local/topics', 'orders.dead-letters'],
-  [TOPIC_PAGE, 'c-1', { Partitions: 'Leader', Configuration: 'retention.ms' }],
-  ['/c/local/topics/orders?tab=messages&produce=true', 'New record', ALREADY_SEEN],
-  ['/c/local/groups', 'click-analytics'],
-  [GROUP_PAGE, TOPIC],
-  [`${GROUP_PAGE}?view=reset`, 'Earliest'],
-  ['/c/local/clients', 'demo-payments', { Audit: 'Account for every record' }],
-  [`/c/local/clients/${CLIENT}`, 'Records per batch'],
-  [
-    '/c/local/brokers',
-    '127.0.0.1',
-    {
-      'Replica map': 'preferred',
-      Balancer: 'Throttle',
-      Events: 'Loupe checks the cluster',
-      Transactions: 'Only open',
-      Quorum: 'transaction.version',
-    },
-  ],
-  ['/c/local/schemas', TOPIC],
-  [`/c/local/schemas/${TOPIC}-value`, 'cents', { Evolve: 'No changes yet' }],
+/** Each route and a text that appears when its data has loaded. A page with names also lists its other views with names. */
+const SCREENS: readonly (readonly [route: string, text: string, viewsWithNames?: readonly string[]])[] = [
+  ['/c/local/topics', LARGE_TOPICS.avro, []],
+  [`/c/local/topics/${TOPIC}?tab=consumers`, RUNNING_GROUP, ['Partitions', 'Messages']],
+  [`/c/local/topics/${LARGE_TOPICS.json}?tab=messages&produce=true`, 'New record'],
+  ['/c/local/groups', LARGE_TOPICS.json, []],
+  [`/c/local/groups/${RUNNING_GROUP}`, TOPIC, ['Why stuck?', 'Access']],
+  [`/c/local/groups/${FURTHEST_BEHIND_GROUP}?view=reset`, 'Earliest', []],
+  ['/c/local/clients', RUNNING_PRODUCER, []],
+  [`/c/local/clients/${RUNNING_PRODUCER}`, 'Records per batch', ['Details']],
+  ['/c/local/brokers', '127.0.0.1', ['Replica map', 'Events']],
+  ['/c/local/schemas', 'snapshots.v1-value', []],
+  ['/c/local/acls', 'CN=billing-service-reader', ['List']],
+  ['/c/local/connect', CONNECTOR, []],
+  [`/c/local/connect/${CONNECTOR}`, 'Last record', []],
+  ['/c/local/streams', TABLE, ['Tables']],
+  [`/c/local/streams/CTAS_${TABLE}_1`, 'Topology', []],
+  ['/c/local/sql', 'prod.eu-west-1.billing.', []],
+  ['/c/local/overview', 'no members', []],
+  ['/c/local/data-flow', 'One step further', []],
+  ['/c/local/metrics', 'Sampled at'],
+  ['/c/local/metrics?view=groups', 'listener', []],
+  // A tab has a maximum width, so it cuts these names even beside unused room.
+  [TOPIC_PAGE, 'c-1'],
+  [SUBJECT_PAGE, 'cents'],
   ['/local-cluster', 'Broker 1'],
   ['/activity', 'changes made with Loupe'],
   ['/settings', 'Theme'],
   ['/welcome', 'Loupe'],
-  ['/c/local/data-flow', 'AUTHORISATIONS'],
-  ['/c/local/metrics', 'Sampled at', { Alerts: 'Tiered storage fails' }],
-  ['/c/local/acls', 'Every client may'],
-  ['/c/local/connect', CONNECTOR],
-  ['/c/local/streams', TABLE],
-  ['/c/local/sql', 'Run an example'],
 ]
 
-const RARE_SCREENS: readonly Screen[] = [
-  [`${TOPIC_PAGE}/dead-letters`, 'Send back'],
-  ['/c/local/topics/orders?tab=statistics', 'records', ALREADY_SEEN],
-  ['/c/local/topics/orders.dead-letters/dead-letters', 'sent back'],
-  ['/c/local/groups/click-analytics', 'clicks', ALREADY_SEEN],
-  ['/c/local/brokers/1', 'Broker 1', ALREADY_SEEN],
-  ['/c/local/my-access', 'This cluster allows everything'],
-  ['/c/local/configuration', 'No files are open', { Compare: 'Choose a source' }],
-  ['/c/local/copy/new', 'Choose the source topic'],
-  [`/c/local/connect/${CONNECTOR}`, 'Running'],
-  ['/c/local/new-connector', 'Postgre'],
-  [`/c/local/mirrors/${MIRROR}`, 'Group offsets'],
-  ['/c/local/new-mirror', 'Checks'],
-  [`/c/local/streams/${QUERY}`, 'Hold the rows'],
-  [`/c/local/streams/new/${TOPIC}`, 'KAFKA_TOPIC'],
-  ['/c/local/dry-run/1', 'Dry run'],
-  ['/c/local/sql/2', 'Run an example'],
-  ['/c/local/sql-example', 'wallet'],
-  ['/experiments', 'acks'],
-  ['/manual/guides.health', 'check_health'],
-]
+/** The texts that appear when the data of a view has loaded. */
+const TEXTS_BY_VIEW: Readonly<Record<string, string>> = { 'Replica map': LARGE_TOPICS.avro }
 
-const SCREENS = [...DAILY_SCREENS, ...RARE_SCREENS]
+const click = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true }).last().click()
 
-/** The page, the button that opens the dialog, and the entry of that button's menu. */
-const DIALOGS: readonly (readonly [route: string, button: string | RegExp, menuItem?: string])[] = [
-  ['/c/local/topics', 'New topic'],
-  ['/c/local/topics', /^Connection/, 'Add connection'],
-  ['/c/local/topics', 'Help', 'Keyboard shortcuts'],
-  ['/c/local/topics', /^Go to/],
-  [TOPIC_PAGE, 'Topic actions', 'Add partitions'],
-  [TOPIC_PAGE, 'Topic actions', 'Delete all records'],
-  [TOPIC_PAGE, 'Topic actions', 'Delete topic'],
-  [`${TOPIC_PAGE}/dead-letters`, /^Send back/],
-  [`${TOPIC_PAGE}/dead-letters`, 'Headers…'],
-  ['/c/local/groups', 'New group'],
-  [GROUP_PAGE, 'Group actions', 'Clone'],
-  [GROUP_PAGE, 'Group actions', 'Delete group'],
-  [`/c/local/clients/${CLIENT}`, 'Derive ACLs'],
-  ['/c/local/schemas', 'New schema'],
-  [`/c/local/schemas/${TOPIC}-value`, 'Schema actions', 'Change compatibility'],
-  ['/c/local/metrics?view=alerts', 'New rule'],
-  ['/c/local/metrics?view=alerts', 'More actions', 'Metrics endpoints'],
-  ['/c/local/acls?view=quotas', 'New quota'],
-  ['/c/local/acls?view=users', 'New user'],
-  ['/local-cluster', 'New cluster'],
-  ['/local-cluster', 'Client settings'],
-]
+/** A failure ends the worker process, so each process prepares one app. */
+let whenFilled: Promise<CompanyCluster> | undefined
+let whenNamed: Promise<void> | undefined
+const stopClients = new AbortController()
+let whenClientsEnd: Promise<void> = Promise.resolve()
 
-async function findProblems(page: Page): Promise<string[]> {
-  const problems = await Promise.all([
-    findCutHeadings(page),
-    findOverlaps(page),
-    findSpills(page),
-    findLostFocus(page),
-    page.viewportSize()?.width === DEFAULT_WINDOW.width ? findNeedlessScrollbars(page) : [],
-    findClippedControls(page).then((names) => names.map((name) => `clipped: ${name}`)),
-  ])
-  return problems.flat()
-}
+test.afterAll(async () => {
+  stopClients.abort()
+  await whenClientsEnd
+})
 
-/** Checks each window, beginning with the current one, because resizing is slow. So is axe, which sees the first `axeCount`. */
-async function checkWindows(page: Page, name: string, axeCount: number): Promise<void> {
-  const windows = page.viewportSize()?.width === DEFAULT_WINDOW.width ? WINDOWS : WINDOWS.toReversed()
-  for (const [index, { colorScheme, ...size }] of windows.entries()) {
-    await page.setViewportSize(size)
-    await page.emulateMedia({ colorScheme })
-    await expect(page.locator('html')).toHaveAttribute('data-mantine-color-scheme', colorScheme)
-    await waitForFrames(page)
-    await expect
-      .configure({ soft: true })
-      .poll(() => findProblems(page), { message: `${name} at ${size.width}`, timeout: scaleTimeout(1_000) })
-      .toEqual([])
-    if (index < axeCount) expect.soft(await findViolations(page), `${name}, ${colorScheme}`).toEqual([])
-    await saveScreenshot(page, `${name.replaceAll(TOPIC, 'topic').replaceAll(/\W+/g, '-')}-${size.width}`)
-  }
-}
+test.beforeEach(async ({ loupe }, { title }) => {
+  const cluster = await (whenFilled ??= createCompany(loupe))
+  // The longest names belong to dead letters and a stopped group, where Data flow would start.
+  if (!title.startsWith('starts Data flow')) await (whenNamed ??= addLongNames(loupe.page, cluster))
+})
 
-function waitForFrames(page: Page): Promise<unknown> {
-  return page.evaluate(
-    () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
-  )
-}
-
-async function waitForContent(page: Page): Promise<void> {
-  await waitForFrames(page)
-  await expect(page.locator('main h1')).toBeVisible()
-  await expect(page.locator('main .skeleton')).toHaveCount(0)
-}
-
-async function open(page: Page, route: string): Promise<void> {
-  await goToRoute(page, `#${route}`)
-  await waitForContent(page)
-}
-
-/** Shows the first row of the page's table in the inspector, if the page has these. */
-async function inspectFirstRow(page: Page): Promise<void> {
-  const grid = page.locator('main [data-grid]:has([role="gridcell"])').first()
-  if (!(await grid.isVisible()) || (await page.locator('.inspector').isVisible())) return
-  await grid.press('ArrowDown')
-  await waitForFrames(page)
-}
-
-async function listViews(page: Page): Promise<string[]> {
-  const tabs = await page
-    .locator('.page-tabs [role="tab"]')
-    .evaluateAll((all) => all.map((tab) => tab.firstChild?.textContent ?? ''))
-  const more = page.locator('.page-tabs-more')
-  if (!(await more.isVisible())) return tabs
-  await more.click()
-  await expect(page.getByRole('menuitem').first()).toBeFocused()
-  const entries = await page.getByRole('menuitem').allTextContents()
-  await page.keyboard.press('Escape')
-  await expect(more).toBeFocused()
-  return [...tabs, ...entries.map((entry) => entry.replace(/ \(.*/, ''))]
-}
-
-function findButton(page: Page, name: string | RegExp): Locator {
-  return page.getByRole('button', { name, exact: true }).first()
-}
-
-async function createResources({ page, dataDirectory }: LoupeApp): Promise<void> {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
+async function createCompany({ page }: LoupeApp): Promise<CompanyCluster> {
+  await showWindow(page, DEFAULT_WINDOW)
   await waitForLocalCluster(page)
-  const bootstrapServers = (await readBrokerAddress(page)).split(',')
-  const client = new KafkaClient({ bootstrapServers, clientId: CLIENT, runtime: systemRuntime })
-  const values = ['c-1', 'c-2'].map((customer) =>
-    Buffer.from(JSON.stringify({ customer, acquiringBankSettlementReference: 1 })),
+  await goTo(page, 'Settings') // this page does not follow the changes of the cluster
+  const cluster = await openAppCluster(
+    await page.evaluate(() => `${location.origin}/#token=${sessionStorage.getItem('loupe.token')}`),
   )
-  await createTopic(client, { name: TOPIC, values })
-  await client.close()
-  const offsets = [{ topic: TOPIC, partition: 0, expectedOffset: null, offset: 1 }]
-  await callLocal(
-    page,
-    'changes.apply',
-    toResetInput({ connectionId: LOCAL_CONNECTION_ID, groupId: GROUP, offsets, reason: 'Test' }),
-  )
-  const schema = '{"type":"record","name":"Authorisation","fields":[{"name":"cents","type":"long"}]}'
-  await registerSchema(await readRegistryUrl(page), `${TOPIC}-value`, { schema })
-  await runSql(
-    page,
-    `CREATE STREAM orders (customer STRING) WITH (KAFKA_TOPIC = 'orders', VALUE_FORMAT = 'JSON');
-    CREATE TABLE ${TABLE} AS SELECT customer, COUNT(*) AS n FROM orders GROUP BY customer;`,
-  )
-  await createConnector(page, CONNECTOR, {
-    'connector.class': 'FileStreamSink',
-    topics: TOPIC,
-    file: path.join(dataDirectory, 'connect', 'files', 'out.txt'),
-    'key.converter': 'StringConverter',
-    'value.converter': 'StringConverter',
-  })
-  if (IS_FULL_RUN) await mirrorToStandby(page)
-  await open(page, TOPIC_PAGE)
-  await page.getByRole('gridcell').filter({ hasText: 'c-1' }).first().dblclick()
-  await expect(page.locator('.inspector')).toBeVisible() // it stays open on every page that fills it
+  await fillCompany(cluster, COMPANY_SIZES.small)
+  whenClientsEnd = runCompanyClients(cluster, stopClients.signal)
+  return cluster
 }
 
-const preparedApps = new WeakSet<LoupeApp>()
+async function addLongNames(page: Page, cluster: CompanyCluster): Promise<void> {
+  await registerSchema(cluster.registry, LONG_SUBJECT, { schema: LONG_SCHEMA })
+  await createLongNames(page, cluster.openClient(LONG_CLIENT))
+}
 
-test.beforeEach(async ({ loupe }) => {
-  test.setTimeout(scaleTimeout(180_000))
-  if (!preparedApps.has(loupe)) await createResources(loupe)
-  preparedApps.add(loupe)
+test('starts Data flow at a problem or the highest lag, and grows from a chosen one', async ({
+  loupe: { page },
+}) => {
+  // The page chooses its start once, so it needs a sample of the groups, which the Overview waits for.
+  await openScreen(page, '/c/local/overview', 'no members')
+  await openScreen(page, '/c/local/data-flow', 'One step further')
+  // While the dead letters of this topic are new, their topic comes first.
+  await expect(page.locator(`[data-node^="topic:${LARGE_TOPICS.json}"]`).first()).toBeInViewport({ ratio: 1 })
+  await page.getByRole('textbox', { name: 'Find a node' }).fill(TOPIC)
+  await page.getByRole('treeitem', { name: TOPIC }).first().click()
+  await expect(page.locator(`[data-node="group:${RUNNING_GROUP}"]`)).toBeInViewport()
+  await expect(page.locator(`[data-node="topic:${TABLE}"]`)).toHaveCount(0)
+  await page.getByRole('button', { name: 'One step further' }).click()
+  await expect(page.locator(`[data-node="topic:${TABLE}"]`)).toBeVisible()
+})
+
+test('notices names that look the same, a cut without a sign, and a cut beside unused room', async ({
+  loupe: { page },
+}) => {
+  await openScreen(page, '/c/local/topics', LARGE_TOPICS.avro)
+  const faults = [
+    [
+      '.table .name > span { display: block; max-width: 20ch; overflow: hidden; text-overflow: ellipsis }',
+      'same look: ',
+    ],
+    ['.table .name > span { margin-left: -4ch }', 'no sign: '],
+    ['.table-row { --columns: 34px 250px 400px repeat(7, 40px) 1fr }', 'unused room: '],
+  ] as const
+  for (const [content, problem] of faults) {
+    const style = await page.addStyleTag({ content })
+    await expect.poll(async () => (await findUnreadable(page)).join('\n')).toContain(problem)
+    await style.evaluate((element) => element.parentNode?.removeChild(element))
+  }
+})
+
+test('finds every route among the screens of all-views.spec.ts', async ({ loupe: { page } }) => {
+  // TanStack Router publishes itself under this name.
+  const patterns = await page.evaluate<string[]>('Object.keys(__TSR_ROUTER__.routesByPath)')
+  const screens = [...DAILY_SCREENS, ...RARE_SCREENS, ...MIRROR_SCREENS]
+  const isOpened = (pattern: string) =>
+    screens.some(([route]) => new RegExp(`^${pattern.replaceAll(/\$\w+/g, '[^/]+')}($|\\?)`).test(route))
+  expect(patterns).toContain('/c/$connectionId/topics/$topic')
+  // The root only redirects.
+  expect(patterns.filter((pattern) => !isOpened(pattern))).toEqual(['/'])
+})
+
+test('shows the daily screens', async ({ loupe: { page } }) => {
+  for (const [route, text, viewsWithNames] of SCREENS)
+    await test.step(route, async () => {
+      await openScreen(page, route, text)
+      if (viewsWithNames !== undefined) await checkNames(page, route)
+      await inspectFirstRow(page)
+      await checkLayout(page, route)
+      await checkAccessibility(page, route)
+      for (const view of viewsWithNames ?? []) {
+        await openView(page, view)
+        await waitForContent(page, TEXTS_BY_VIEW[view])
+        await checkNames(page, `${route} ${view}`)
+      }
+    })
 })
 
 test('notices a cut title, overlapping controls, a scrollbar, faint text and lost focus', async ({
   loupe: { page },
 }) => {
-  await page.setViewportSize({ width: DEFAULT_WINDOW.width, height: DEFAULT_WINDOW.height })
-  await open(page, TOPIC_PAGE)
+  await openScreen(page, TOPIC_PAGE)
   await expect.poll(() => findProblems(page)).toEqual([])
   const faults = [
-    ['.page-title { width: 60px; overflow: hidden; white-space: nowrap }', `cut: ${TOPIC}`],
+    ['.page-title { width: 60px; overflow: hidden; white-space: nowrap }', `cut: ${LONG_TOPIC}`],
     ['[role="columnheader"] { max-width: 12px; overflow: hidden }', 'cut: '],
     ['.page-actions > :last-child { margin-left: -30px }', 'overlap: Produce and Topic actions'],
     ['.side-nav { overflow: auto } .side-link { min-width: calc(100% + 30px) }', 'scrollbar: '],
@@ -280,59 +226,22 @@ test('notices a cut title, overlapping controls, a scrollbar, faint text and los
   await page.locator('main').focus()
 })
 
-test('has a screen for every route', async ({ loupe: { page } }) => {
-  // TanStack Router publishes itself under this name.
-  const patterns = await page.evaluate<string[]>('Object.keys(__TSR_ROUTER__.routesByPath)')
-  const isOpened = (pattern: string) =>
-    SCREENS.some(([route]) => new RegExp(`^${pattern.replaceAll(/\$\w+/g, '[^/]+')}($|\\?)`).test(route))
-  expect(patterns).toContain('/c/$connectionId/topics/$topic')
-  // The root only redirects.
-  expect(patterns.filter((pattern) => !isOpened(pattern))).toEqual(['/'])
-})
-
-for (const [route, text, textsByView = {}] of IS_FULL_RUN ? SCREENS : DAILY_SCREENS)
-  test(`shows ${route.replace(TOPIC, 'topic')}`, async ({ loupe: { page } }) => {
-    const check = async (name: string, loadedText: string | undefined) => {
-      await waitForContent(page)
-      // The tabs that are not in front keep their hidden pages.
-      if (loadedText !== undefined)
-        await expect(page.getByText(loadedText).filter({ visible: true }).first(), name).toBeVisible()
-      await inspectFirstRow(page)
-      // The other views share most colours with the first, so one theme is enough for them.
-      await checkWindows(page, name, name === route ? WINDOWS.length : 1)
-    }
-    await goToRoute(page, `#${route}`)
-    await check(route, text)
-    if (!IS_FULL_RUN) return
-    const otherViews = textsByView === ALREADY_SEEN ? [] : (await listViews(page)).slice(1)
-    expect(otherViews).toEqual(expect.arrayContaining(Object.keys(textsByView)))
-    for (const view of otherViews) {
-      await openView(page, view)
-      await check(`${route} ${view}`, textsByView[view])
-    }
-  })
-
-test('lays out the main dialogs, and returns the focus from each', async ({ loupe: { page } }) => {
-  for (const [route, buttonName, menuItem] of DIALOGS) {
-    await open(page, route)
-    const button = findButton(page, buttonName)
-    await expect(button).toBeEnabled()
-    await button.press('Enter')
-    if (menuItem !== undefined) await page.getByRole('menuitem', { name: menuItem }).first().click()
-    await expect(page.getByRole('dialog')).toBeVisible()
-    await checkWindows(page, `dialog ${menuItem ?? buttonName}`, 0)
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('dialog')).toBeHidden()
-    await expect.soft(button, `after ${menuItem ?? buttonName}`).toBeFocused({ timeout: scaleTimeout(1_000) })
-  }
+test('lays out the main dialogs, shows their names whole, and returns the focus', async ({
+  loupe: { page },
+}) => {
+  for (const dialog of [...NAMING_DIALOGS, ...OTHER_DIALOGS])
+    await visitDialog(page, dialog, async (name) => {
+      await checkLayout(page, name)
+      if (NAMING_DIALOGS.includes(dialog)) await checkWhole(page, name, DIALOG)
+    })
 })
 
 test('moves the focus to a needed field, and returns it after a save', async ({ loupe: { page } }) => {
-  await open(page, `${GROUP_PAGE}?view=reset`)
+  await openScreen(page, `${GROUP_PAGE}?view=reset`)
   await page.getByRole('radio', { name: 'Offset' }).click()
   await expect(page.getByRole('textbox', { name: 'Offset', exact: true })).toBeFocused()
 
-  await open(page, `${TOPIC_PAGE}?tab=configuration&config=retention`)
+  await openScreen(page, `${TOPIC_PAGE}?tab=configuration&config=retention`)
   const value = page.getByRole('button', { name: /^Edit retention\.ms/ })
   await expect(value).toBeFocused()
   await page.keyboard.press('Enter')
@@ -346,4 +255,91 @@ test('moves the focus to a needed field, and returns it after a save', async ({ 
   await page.getByRole('dialog').getByRole('button', { name: /^Add/ }).click()
   await expect(page.getByRole('dialog')).toBeHidden()
   await expect(findButton(page, 'Topic actions')).toBeFocused()
+})
+
+test('names the topic of the group that is furthest behind, and gives a cut name whole', async ({
+  loupe: { page },
+}) => {
+  await openScreen(page, '/c/local/groups', LARGE_TOPICS.json)
+  const grid = page.getByRole('grid', { name: 'Consumer groups' })
+  await expect(grid.getByRole('row').nth(1)).toContainText(FURTHEST_BEHIND_GROUP)
+  await expect(grid.getByRole('row').nth(1).getByRole('link').last()).toHaveText(LARGE_TOPICS.json)
+
+  // The order by lag changes while the clients run.
+  await grid.getByRole('button', { name: 'Group', exact: true }).click()
+  await grid.press('End')
+  await grid.press('ArrowUp')
+  const cutName = grid.getByRole('row').nth(-2).locator('.name[data-cut]')
+  const whole = (await cutName.getAttribute('title')) ?? ''
+  expect(whole).toMatch(/^prod\.eu-west-1\./)
+  await expect(page.locator('.whole-names')).toHaveText(whole)
+  await cutName.selectText()
+  expect(await page.evaluate(() => getSelection()?.toString().trim())).toBe(whole)
+
+  await page.getByRole('button', { name: /^Columns \+\d/ }).click()
+  await page.getByRole('menuitem', { name: 'Members no room' }).click()
+  await page.keyboard.press('Escape')
+  await expect(grid.getByRole('columnheader', { name: 'Members' })).toBeInViewport()
+})
+
+test('shows the retention of the topic that a new one is similar to', async ({ loupe: { page } }) => {
+  await openScreen(page, `/c/local/topics/${LARGE_TOPICS.json}?tab=partitions`, 'Leader')
+  await page.getByRole('button', { name: 'Topic actions' }).click()
+  await page.getByRole('menuitem', { name: /similar/ }).click()
+  await expect(page.getByRole('dialog').getByLabel('Retention')).toHaveValue('5 d')
+  await expect(page.getByRole('dialog').getByLabel('More configs')).toHaveValue('')
+  await checkWhole(page, 'similar topic', DIALOG)
+  await page.keyboard.press('Escape')
+})
+
+test('shows each name of a plan and of staged changes whole', async ({ loupe: { page, dataDirectory } }) => {
+  const file = path.join(dataDirectory, 'billing-payment-authorization.yaml')
+  const head = (kind: string, name: string) =>
+    `apiVersion: kafka.strimzi.io/v1\nkind: ${kind}\nmetadata: {name: "${name}"}\nspec:`
+  const acl = (name: string, patternType: string) =>
+    `{resource: {type: topic, name: "${name}", patternType: ${patternType}}, operations: [Write], type: deny}`
+  const documents = [
+    `${head('KafkaTopic', TOPIC)} {config: {message.timestamp.before.max.ms: 86400000}}`,
+    `${head('KafkaUser', 'checkout-service-payment-authorization-reader')} {authorization: {type: simple, acls: [${acl(TOPIC, 'prefix')}, ${acl('payments.', 'prefix')}]}}`,
+  ]
+  fs.writeFileSync(file, documents.join('\n---\n'))
+  await goTo(page, 'Config as code')
+  await click(page, 'Open file or folder')
+  await page.getByLabel('Path').fill(file)
+  await click(page, 'Open')
+  await expect(page.locator(DIALOG)).toBeHidden()
+  await click(page, 'Plan')
+  await expect(page.getByRole('region', { name: 'Plan' })).toContainText('payments.*')
+  await checkWhole(page, 'plan', '.configuration-plan-lines')
+  await click(page, /^Stage \d+ changes/)
+  await expect(page.getByRole('region', { name: 'Staged changes' })).toContainText('payments.*')
+  await checkWhole(page, 'staged changes', '.changes')
+  const style = await page.addStyleTag({
+    content:
+      '.change-line .name { display: block; white-space: nowrap; overflow: hidden; text-overflow: ellipsis } wbr { display: none }',
+  })
+  expect((await findCutTexts(page, '.changes')).join()).toContain('cut: ')
+  await style.evaluate((element) => element.parentNode?.removeChild(element))
+  await click(page, /^Apply \d/)
+  await click(page, 'Done')
+  await goToRoute(page, '#/activity')
+  for (const name of ['Connection', 'Before and after', 'Result'])
+    await expect(page.getByRole('columnheader', { name })).toBeInViewport({ ratio: 1 })
+  await saveScreenshot(page, 'company-activity')
+})
+
+test('shows the reasons of Evolve whole', async ({ loupe: { page } }) => {
+  await openScreen(
+    page,
+    '/c/local/schemas/prod.eu-west-1.billing.payment-authorization-snapshots.v1-value?tab=evolve',
+  )
+  await page.locator('.monaco-editor').first().click()
+  await page.keyboard.press('ControlOrMeta+a')
+  const fields = [{ name: 'acquiringBankSettlementReferenceOfTheOriginalAuthorization', type: 'long' }]
+  await page.keyboard.press('Delete')
+  await page.keyboard.insertText(
+    JSON.stringify({ type: 'record', name: 'Snapshot', namespace: 'com.example.platform.events', fields }),
+  )
+  await expect(page.locator('.result-reason').first()).toContainText('OfTheOriginalAuthorization')
+  await checkWhole(page, 'evolve', '.evolve-results')
 })

@@ -56,3 +56,21 @@ export async function openView(page: Page, name: string): Promise<void> {
   await tabs.getByRole('button', { name: /^More/ }).click()
   await page.getByRole('menuitem', { name }).click()
 }
+
+export async function selectOption(page: Page, fieldLabel: string, optionLabel: string): Promise<void> {
+  await page.getByRole('combobox', { name: fieldLabel, exact: true }).click()
+  await page.getByRole('option', { name: optionLabel, exact: true }).click()
+}
+
+/**
+ * Lets the page poll every second until it is loaded again, for a test that would otherwise spend its time waiting for the
+ * next poll. A query without an interval still never polls.
+ */
+export function shortenPolls(page: Page): Promise<void> {
+  return page.evaluate((maxIntervalMs) => {
+    const start = window.setInterval.bind(window)
+    Object.assign(window, {
+      setInterval: (run: () => void, intervalMs = 0) => start(run, Math.min(intervalMs, maxIntervalMs)),
+    })
+  }, 1_000)
+}

@@ -12,6 +12,11 @@ export async function callLocal(page: Page, name: string, input: object): Promis
   expect(await callHost(page, { area, method, input: { connectionId: 'local', ...input } }), name).toBeNull()
 }
 
+/** The demo's topics and groups stay. Its traffic costs CPU time, which a test that only reads them can save. */
+export function stopDemoTraffic(page: Page): Promise<void> {
+  return callLocal(page, 'localCluster.demo', { isEnabled: false })
+}
+
 export function runSql(page: Page, text: string): Promise<void> {
   return callLocal(page, 'ksql.execute', { text, start: 0, end: text.length, startAt: 'earliest' })
 }
