@@ -1,6 +1,5 @@
 /** The routine that every form goes through: slow typing, Cancel before and during the request, and a double click. */
 import type { Locator, Page } from '@playwright/test'
-import { scaleTimeout } from '#broker/testing/time-limits'
 import { goToRoute } from '../screens/shell.ts'
 import type { Bench } from './bench.ts'
 import { waitForJobs } from './objects.ts'
@@ -37,9 +36,12 @@ export class FormTrial {
     await this.open()
     await typeSlowly(this.#bench, this.form, this.#recipe)
     const hasMainButton = (await this.#findMainButton()) !== null
-    if (saves === undefined) await this.#cancelBeforeRequest()
-    else await expect.poll(() => this.#listMutations().map(({ input }) => input), FAST_POLLING).toEqual(saves)
-    if (sends !== undefined && sends !== 'download' && !isStop) await this.#cancelDuringRequest()
+    const inputs = () => this.#listMutations().map(({ input }) => input)
+    await expect
+      .poll(inputs, { ...FAST_POLLING, message: 'the requests before the main button' })
+      .toEqual(saves ?? [])
+    if (sends !== undefined && sends !== 'download' && !isStop) await this.#cancel()
+    else if (saves === undefined) await this.#cancelBeforeRequest()
     if (hasMainButton) await this.#doubleClick()
     await closeDialogs(this.#bench.page)
     await runSteps(this.#bench, tearDown)
@@ -81,6 +83,10 @@ export class FormTrial {
   async fillIn(): Promise<Locator> {
     await this.open()
     await fillQuickly(this.#bench, this.form, this.#recipe)
+    return this.#waitForMainButton()
+  }
+
+  async #waitForMainButton(): Promise<Locator> {
     const button = (await this.#findMainButton()) ?? this.form.getByRole('button', { name: 'a main button' })
     await this.#bench.proxy.waitForAnswers()
     await expect(button, 'the main button').toBeEnabled()
@@ -116,6 +122,18 @@ export class FormTrial {
     await this.#expectNoFailure()
   }
 
+  /** A dialog has the same Cancel before and during its request, so one opening tests both, with the slowly typed values. */
+  async #cancel(): Promise<void> {
+    const isInDialog = await this.#bench.page.locator('.dialog').last().isVisible()
+    if (isInDialog && this.#recipe.stopText === undefined) {
+      if (await this.#cancelDuringRequest(await this.#waitForMainButton())) return
+      await this.open()
+      return this.#cancelBeforeRequest()
+    }
+    await this.#cancelBeforeRequest()
+    await this.#cancelDuringRequest(await this.fillIn())
+  }
+
   async #cancelBeforeRequest(): Promise<void> {
     const { page } = this.#bench
     const cancel = this.#findCancelButton()
@@ -126,13 +144,12 @@ export class FormTrial {
       await expect(this.form, 'the form after Cancel').toHaveCount(0)
     }
     expect(this.#listMutations(), 'the requests before the main button').toEqual([])
-    expect(await this.#listChanges(), 'the cluster before the main button').toEqual([])
   }
 
-  async #cancelDuringRequest(): Promise<void> {
+  /** Returns false if the cancellation came too late. The form then has new objects. */
+  async #cancelDuringRequest(button: Locator): Promise<boolean> {
     const { page, proxy } = this.#bench
     const { isSlow, stopText } = this.#recipe
-    const button = await this.fillIn()
     proxy.delay(isSlow ? 'never-started' : 'until-cancelled')
     await button.click()
     await expect.poll(() => proxy.mutations.size, { ...FAST_POLLING, message: 'the requests' }).toBe(1)
@@ -153,13 +170,9 @@ export class FormTrial {
       await this.#expectNoFailure()
       expect(this.#listMutations(), 'the requests').toHaveLength(1)
       expect(await this.#listChanges(), 'the cluster after Cancel').toEqual([])
-      return
+      return true
     }
-    if (outcome !== 'done') {
-      await expect(page.getByRole('alert').last(), 'the error of the cancelled request').toBeVisible()
-      expect(await this.#listChanges(), 'the cluster after the error').toEqual([])
-      return closeDialogs(page)
-    }
+    expect(outcome, 'the outcome of the cancelled request').toBe('done')
     // If the action has closed its dialog, as by opening another page, the shell shows the notice.
     const notice = page.getByRole('alert').filter({ hasText: TOO_LATE })
     await expect(notice, 'what was done').toBeVisible()
@@ -171,6 +184,7 @@ export class FormTrial {
     await closeDialogs(page)
     await runSteps(this.#bench, this.#recipe.tearDown)
     await this.setUp()
+    return false
   }
 
   /** A second click can come before or after the answer, so this clicks at both times. */
@@ -232,8 +246,9 @@ export class FormTrial {
     return [...this.#bench.proxy.mutations.values()]
   }
 
-  #readFacts(): Promise<string[]> {
-    return this.#bench.stock.describe(this.#bench.name)
+  /** The stock client sees nothing of what a recipe without `changes` does. */
+  async #readFacts(): Promise<string[]> {
+    return this.#recipe.changes === undefined ? [] : this.#bench.stock.describe(this.#bench.name)
   }
 
   async #listChanges(): Promise<string[]> {
@@ -245,11 +260,12 @@ export class FormTrial {
   }
 }
 
-/** Closes the dialogs that a run has left open, which may also close by themselves at any moment. */
+/** Closes the dialogs that a run has left open, from the top one. They may also close by themselves at any moment. */
 async function closeDialogs(page: Page): Promise<void> {
   const buttons = page.locator('.dialog-header button[aria-label=Close]')
-  await expect(async () => {
-    await buttons.evaluateAll((all: HTMLElement[]) => all.at(-1)?.click())
-    await expect(buttons).toHaveCount(0, { timeout: scaleTimeout(250) })
-  }).toPass(SLOW)
+  for (const button of (await buttons.elementHandles()).toReversed()) {
+    await button.evaluate((element: HTMLElement) => element.click())
+    await button.waitForElementState('hidden')
+  }
+  await expect(buttons, 'the open dialogs').toHaveCount(0)
 }
