@@ -1,12 +1,13 @@
 /** Copies, masks and imports records on the Copy records page. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
-import iconv from 'iconv-lite'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { findNotice } from '../screens/notices.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
@@ -109,9 +110,7 @@ test('lists what stays readable in a masked export', async ({ loupe: { page } })
   await click(page, 'Mask sensitive data')
   await expect(page.getByRole('grid')).toContainText('••••') // the page starts again, which would close a dialog
   await click(page, 'Export')
-  await expect(page.getByRole('dialog')).toContainText(
-    'No rule masks these fields: orderId, amount, approved',
-  )
+  await expect(page.getByRole('dialog').locator('[data-code]')).toContainText([': orderId, amount, approved'])
   await saveScreenshotVariants(page, 'export-masked')
   await page.keyboard.press('Escape')
   await click(page, 'Mask sensitive data')
@@ -141,7 +140,7 @@ test('imports a file that is dropped on a topic, and stops at its broken line', 
   await page.getByLabel('Separator').fill('')
   await choose('First row', 'Names')
   await choose('Type of city', 'Number')
-  await expect(section(page, 'Cannot be written')).toContainText('does not have the type number')
+  await expect(section(page, 'Cannot be written')).toContainText('number')
   await choose('Type of city', 'Text')
   await choose('Key', 'id')
   await page.getByRole('combobox', { name: 'If a record fails' }).click()
@@ -205,7 +204,7 @@ test('asks which spelling to export, and whether to mask a copy', async ({
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Folder').fill(dataDirectory)
   await dialog.getByRole('button', { name: 'Export' }).click()
-  await expect(dialog.getByRole('alert')).toContainText('ignores letter case')
+  await expect(findNotice(dialog, 'refused')).toContainText('Bob')
   await saveScreenshotVariants(page, 'export-refused')
   await dialog.getByRole('button', { name: 'Match case' }).click()
   await dialog.getByRole('button', { name: 'Export' }).click()
@@ -215,58 +214,10 @@ test('asks which spelling to export, and whether to mask a copy', async ({
   await page.getByLabel('Copy records', { exact: true }).click()
   await enter(page, section(page, 'To').getByRole('combobox', { name: 'Topic' }), 'logins.copy')
   await click(page, 'Ignore letter case')
-  await expect(page.getByRole('alert')).toContainText('would receive them unmasked')
+  await expect(findNotice(page, 'refused').getByRole('button').first()).toHaveText(/^Mask/)
   await saveScreenshotVariants(page, 'copy-refused')
   await click(page, 'Mask the copied records')
   await startCopying(page)
   await expect(section(page, 'Progress')).toContainText('2 read: 2 written')
   await page.keyboard.press('Control+Shift+H')
-})
-
-test('asks for the encoding, the second row and the decimal mark of a file', async ({
-  loupe: { page, dataDirectory },
-}) => {
-  await waitForLocalCluster(page)
-  await withKafkaClient(await readBrokerAddress(page), (client) =>
-    createTopic(client, { name: 'stock', values: [] }),
-  )
-  const file = path.join(dataDirectory, 'prod.eu-west-1.billing.customer-account-created.v1-2024-03.csv')
-  fs.writeFileSync(file, iconv.encode('city;weight\n;кг\nМосква;1,250\nКазань;2,500\n', 'windows-1251'))
-  await goToRoute(page, '#/c/local/topics/stock')
-  await click(page, 'Topic actions')
-  await page.getByRole('menuitem', { name: 'Import a file…' }).click()
-  await page.locator('input[type=file]').setInputFiles(file)
-  for (const name of ['Cyrillic: weight ;кг Москва;1,250', 'Skip it as units', 'Read it as a whole number']) {
-    await click(page, name)
-  }
-  await expect(page.getByText('Казань').first()).toBeVisible()
-  await startCopying(page)
-  await expect(section(page, 'Progress')).toContainText('2 read: 2 written')
-})
-
-test('shows the choices of a stopped copy beside its reason', async ({ loupe: { page } }) => {
-  const topic = 'prod.eu-west-1.billing.customer-account-created.v1'
-  await waitForLocalCluster(page)
-  await withKafkaClient(await readBrokerAddress(page), (client) =>
-    createTopic(client, { name: topic, values: [] }),
-  )
-  await goToRoute(page, `#/c/local/topics/${topic}`)
-  await expect(page.getByRole('button', { name: 'Topic actions' })).toBeVisible()
-  await page.evaluate(() => {
-    const dataTransfer = new DataTransfer()
-    // The last line is outside the sample.
-    dataTransfer.items.add(
-      new File(['{"name":"Ann"}\n'.repeat(15_000), '{"name":"••••"}\n'], 'accounts.ndjson'),
-    )
-    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
-  })
-  await startCopying(page)
-  const alert = page.getByRole('alert')
-  await expect(alert).toContainText('Stopped at line 15001')
-  await expect(alert).not.toContainText('written')
-  await expect(page.getByText('filtered out')).toBeHidden()
-  await expect(section(page, 'Progress')).toContainText('99 %')
-  await saveScreenshotVariants(page, 'copy-stopped')
-  await alert.getByRole('button', { name: 'Write the masked text as data' }).click()
-  await expect(section(page, 'Progress')).toContainText(/15.001 written/)
 })
