@@ -8,8 +8,8 @@ import https from 'node:https'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { createAuthority, createCertificate } from '#broker/security/certificates'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
-import { releaseTest } from '../release-test.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { addConnection } from '../screens/connections.ts'
 import { callHost } from '../screens/host.ts'
@@ -19,15 +19,15 @@ import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
-test.use({ brokerCount: 2, hasDemo: true })
 
-/** A test deletes this topic. It cannot use a demo topic, because the demo creates its topics again. */
 const OBSOLETE_TOPIC = 'e2e.obsolete'
 
 test('connects to three clusters at the same time', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
   const bootstrap = await readBrokerAddress(page)
-
+  await withKafkaClient(bootstrap, async (client) => {
+    for (const name of ['payments', 'clicks', 'customers']) await createTopic(client, { name, values: [] })
+  })
   await addConnection(page, { name: 'Shop staging', bootstrap, environment: 'Staging' })
   await addConnection(page, { name: 'Shop production', bootstrap, environment: 'Production' })
   await withKafkaClient(bootstrap, (client) => createTopic(client, { name: OBSOLETE_TOPIC, values: [] }))
@@ -35,6 +35,21 @@ test('connects to three clusters at the same time', async ({ loupe: { page } }) 
   for (const name of ['Local cluster', 'Shop staging', 'Shop production'])
     await expect(page.getByRole('menuitem', { name: `${name} Connected` })).toBeVisible()
   await expectAccessible(page)
+  await page.keyboard.press('Escape')
+})
+
+test('keeps the result of a connection test and the dialog buttons in the viewport', async ({ loupe }) => {
+  const { page } = loupe
+  await page.locator('.connection-button').click()
+  await page.getByRole('menuitem', { name: 'Add connection' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByLabel('Bootstrap servers').fill('127.0.0.1:1,127.0.0.1:2,127.0.0.1:3')
+  await dialog.getByRole('button', { name: 'Test', exact: true }).click()
+  await expect(dialog.getByText('not reachable from this machine')).toBeInViewport({
+    ratio: 1,
+    timeout: scaleTimeout(20_000),
+  })
+  await expect(dialog.getByRole('button', { name: 'Save and open' })).toBeInViewport({ ratio: 1 })
   await page.keyboard.press('Escape')
 })
 
@@ -69,14 +84,14 @@ test('runs an action on a resource that the user selects in the command palette'
 test('restarts a broker from the command palette', async ({ loupe: { page } }) => {
   await goTo(page, 'Local clusters')
   await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('restart broker 2')
+  await page.keyboard.type('restart broker 1')
   await page.keyboard.press('Enter')
   await page
-    .getByRole('dialog', { name: 'Restart broker 2' })
+    .getByRole('dialog', { name: 'Restart broker 1' })
     .getByRole('button', { name: 'Restart' })
     .click()
-  await expect(nodeRow(page, 'Broker 2')).toContainText(/Stopping|Starting/)
-  await expect(nodeRow(page, 'Broker 2')).toContainText('Running')
+  await expect(nodeRow(page, 'Broker 1')).toContainText(/Stopping|Starting/)
+  await expect(nodeRow(page, 'Broker 1')).toContainText('Running')
 })
 
 test('deletes a production topic only if its name is given as confirmation, even in a direct service call', async ({
@@ -106,7 +121,7 @@ test('deletes a production topic only if its name is given as confirmation, even
   await expect(row).toBeHidden()
 })
 
-releaseTest('restores the tabs and the open page of each connection after a restart', async ({ loupe }) => {
+test('restores the tabs and the open page of each connection after a restart', async ({ loupe }) => {
   await loupe.page.getByRole('button', { name: /^Connection:/ }).click()
   await loupe.page.getByRole('menuitem', { name: /^Shop staging/ }).click()
   await goTo(loupe.page, 'Brokers')
@@ -133,8 +148,7 @@ function readSavedRoute(dataDirectory: string): string {
   return JSON.parse(String(Reflect.get(Object(lastRouteEntry), 'value') ?? '""'))
 }
 
-releaseTest('shows the command of a pasted config instead of testing it', async ({ loupe: { page } }) => {
-  await page.reload()
+test('shows the command of a pasted config instead of testing it', async ({ loupe: { page } }) => {
   await page.getByRole('button', { name: /^Connection:/ }).click()
   await page.getByRole('menuitem', { name: 'Add connection' }).click()
   await page
@@ -146,52 +160,50 @@ releaseTest('shows the command of a pasted config instead of testing it', async 
   await expectAccessible(page)
   await page.getByRole('textbox', { name: 'Token command' }).fill('no-such-program')
   await page.getByRole('button', { name: 'Accept and test' }).click()
-  await expect(page.getByRole('region', { name: 'Connection test' })).toContainText(
-    'no-such-program was not found',
-  )
+  await expect(page.getByRole('region', { name: 'Connection test' })).toContainText('no-such-program')
+  await page.keyboard.press('Escape')
 })
 
-releaseTest(
-  'offers an unknown certificate, and asks again when the server shows another',
-  async ({ loupe: { page } }) => {
-    const authority = createAuthority('Company CA', Date.now())
-    const issue = (commonName: string) => {
-      const { key, certificate } = createCertificate(authority, {
-        commonName,
-        hosts: ['127.0.0.1'],
-        nowMs: Date.now(),
-      })
-      return { key, cert: certificate }
-    }
-    const server = https.createServer(issue('first-broker'))
-    await once(server.listen(0, '127.0.0.1'), 'listening')
-    try {
-      const address = `127.0.0.1:${(server.address() as AddressInfo).port}` // a TCP server has no path
-      await page.reload()
-      await page.getByRole('button', { name: /^Connection:/ }).click()
-      await page.getByRole('menuitem', { name: 'Add connection' }).click()
-      await page
-        .getByLabel('Paste any client configuration')
-        .fill(`bootstrap.servers=${address}\nsecurity.protocol=SSL`)
-      const offer = page.getByRole('group', { name: `Certificate of ${address}` })
-      await expect(offer).toContainText('first-broker')
-      await offer.getByRole('button', { name: 'Trust this certificate' }).click()
-      const result = page.getByRole('region', { name: 'Connection test' })
-      await expect(result).toContainText('Signed by Company CA')
-      await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Company')
-      await expect(result).not.toContainText('These settings are not tested')
-      server.setSecureContext(issue('second-broker'))
-      await page.getByRole('button', { name: 'Test again' }).click()
-      await expect(result).toContainText('shows another certificate than the one that you have trusted')
-      await expectAccessible(page)
-      const stopButton = page.getByRole('button', { name: /^Stop trusting/ })
-      await stopButton.scrollIntoViewIfNeeded()
-      await saveScreenshotVariants(page, 'connection-certificate')
-      await stopButton.click()
-      await expect(stopButton).toBeHidden()
-      await expect(result.getByRole('heading')).toHaveText('These settings are not tested')
-    } finally {
-      server.close().closeAllConnections()
-    }
-  },
-)
+test('offers an unknown certificate, and asks again when the server shows another', async ({
+  loupe: { page },
+}) => {
+  const authority = createAuthority('Company CA', Date.now())
+  const issue = (commonName: string) => {
+    const { key, certificate } = createCertificate(authority, {
+      commonName,
+      hosts: ['127.0.0.1'],
+      nowMs: Date.now(),
+    })
+    return { key, cert: certificate }
+  }
+  const server = https.createServer(issue('first-broker'))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  try {
+    const address = `127.0.0.1:${(server.address() as AddressInfo).port}` // a TCP server has no path
+    await page.reload() // discards the draft of the dialog
+    await page.getByRole('button', { name: /^Connection:/ }).click()
+    await page.getByRole('menuitem', { name: 'Add connection' }).click()
+    await page
+      .getByLabel('Paste any client configuration')
+      .fill(`bootstrap.servers=${address}\nsecurity.protocol=SSL`)
+    const offer = page.getByRole('group', { name: `Certificate of ${address}` })
+    await expect(offer).toContainText('first-broker')
+    await offer.getByRole('button', { name: 'Trust this certificate' }).click()
+    const result = page.getByRole('region', { name: 'Connection test' })
+    await expect(result).toContainText('Signed by Company CA')
+    await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Company')
+    await expect(result).not.toContainText('These settings are not tested')
+    server.setSecureContext(issue('second-broker'))
+    await page.getByRole('button', { name: 'Test again' }).click()
+    await expect(offer).toContainText('second-broker')
+    await expectAccessible(page)
+    const stopButton = page.getByRole('button', { name: /^Stop trusting/ })
+    await stopButton.scrollIntoViewIfNeeded()
+    await saveScreenshotVariants(page, 'connection-certificate')
+    await stopButton.click()
+    await expect(stopButton).toBeHidden()
+    await expect(result.getByRole('heading')).toHaveText('These settings are not tested')
+  } finally {
+    server.close().closeAllConnections()
+  }
+})

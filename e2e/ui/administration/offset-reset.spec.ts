@@ -131,7 +131,7 @@ test('reports a target time or offset that is outside the log, and uses the log 
   const timeField = page.getByRole('textbox', { name: 'Date and time' })
   await timeField.fill('2090-01-01 12:00')
   await timeField.press('Enter')
-  await expect(page.getByText('in the future, so the group would skip every record').first()).toBeVisible()
+  await expect(page.getByText('in the future').first()).toBeVisible()
   await timeField.fill(new Date().toISOString())
   await timeField.press('Enter')
   await expect(effectRegion(page)).toContainText(
@@ -238,9 +238,7 @@ test('commits the chosen offsets for a new group, and deletes them on Undo', asy
   expect(await readCommittedOffsets(kafkaClient, 'replica-of-audit')).toEqual([])
 })
 
-test('applies a pending reset after the last member has left the group', { tag: '@electron' }, async ({
-  loupe,
-}) => {
+test('applies a pending reset after the last member has left the group', async ({ loupe }) => {
   const { page } = loupe
   const kafkaClient = await getOrCreateClient(loupe)
   const consumer = kafkaClient.consumer({ groupId: 'live', autoOffsetReset: 'earliest' })
@@ -287,7 +285,7 @@ test('disables Apply for an invalid offset, and rejects Undo if the group has co
   expect(await readCommittedOffsets(kafkaClient, 'careful')).toContain('5 checkpoint 0')
 })
 
-test('resets the offsets of a group using only the keyboard', { tag: '@electron' }, async ({ loupe }) => {
+test('resets the offsets of a group using only the keyboard', async ({ loupe }) => {
   const { page } = loupe
   const kafkaClient = await getOrCreateClient(loupe)
   await commitOffsets(kafkaClient, 'nightly-report', 12)

@@ -1,4 +1,5 @@
 /** Tests securing the local cluster, managing its users, ACLs and quotas, and masking sensitive data in records. */
+
 import { exec } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -15,6 +16,7 @@ import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
+import { stopDemoTraffic } from '../screens/workloads.ts'
 
 test.describe.configure({ mode: 'serial' })
 test.use({ hasDemo: true })
@@ -131,6 +133,7 @@ test('imports ACLs, and shows them in the ACL matrix and on the topic and group 
   await page.getByRole('tab', { name: 'Lag' }).click()
   await expect(page.getByRole('grid')).toContainText('clicks') // the demo also runs on a secured cluster
   await saveScreenshot(page, 'security-group')
+  await stopDemoTraffic(page)
 })
 
 releaseTest('shows which quota applies to a client', async ({ loupe: { page } }) => {

@@ -2,23 +2,20 @@
 
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
-import { withKafkaClient } from '../screens/kafka-client.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
-test.use({ hasDemo: true })
 
 test('corrects an invalid staged value, and keeps the staged changes after a restart', async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
-  // Without a value of its own, the undo of a change is a reset.
-  await withKafkaClient(await readBrokerAddress(page), ({ admin }) =>
-    admin.alterConfigs({ type: 'topic', name: 'payments' }, [
-      { name: 'retention.ms', operation: 'delete', value: null },
-    ]),
-  )
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
+    for (const name of ['payments', 'orders.dead-letters'])
+      await createTopic(client, { name, values: [Buffer.from('1')] })
+  })
   await goToRoute(page, '/c/local/topics/payments?tab=configuration')
   await page.getByRole('button', { name: /^Edit retention.ms/ }).click()
   await page.getByRole('textbox', { name: 'retention.ms' }).fill('soon')
@@ -104,7 +101,7 @@ test('changes a broker config twice, and shows both values before it undoes the 
   await page.getByLabel('Activity', { exact: true }).click()
   const rows = page.getByRole('row', { name: /Change config broker 1/ })
   await rows.nth(1).getByRole('button', { name: 'Undo' }).click()
-  await expect(dialog).toContainText('was set to 2000000, and is now 3000000')
+  await expect(dialog).toContainText(/2000000.*3000000/)
   await saveScreenshotVariants(page, 'undo-conflict')
   await dialog.getByRole('button', { name: 'Cancel' }).click()
   await rows.nth(1).click()

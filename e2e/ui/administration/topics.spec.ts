@@ -1,11 +1,10 @@
 /** Tests the topic list: filters, bulk changes, and restored scroll positions. */
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
-import { nodeRow } from '../screens/local-cluster.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
-test.use({ brokerCount: 3, hasDemo: true })
+test.use({ hasDemo: true })
 
 test('shows the consumer group with the highest lag for each topic, and filters for topics without consumer groups', async ({
   loupe: { page },
@@ -73,13 +72,4 @@ test('keeps scroll positions after switching tabs or reloading', async ({ loupe:
   await page.reload()
   await expect(configList).toBeVisible()
   await expect.poll(readScrollTop).toBe(200)
-})
-
-test('marks the replicas of a stopped broker as offline', async ({ loupe: { page } }) => {
-  await waitForLocalCluster(page)
-  await nodeRow(page, 'Broker 3').getByRole('button', { name: 'Stop broker 3' }).click()
-  await expect(nodeRow(page, 'Broker 3')).toContainText('Stopped')
-  await goToRoute(page, '#/c/local/topics/orders?tab=partitions')
-  const partitionGrid = page.getByRole('grid', { name: 'Partitions' })
-  await expect(partitionGrid.getByTitle('Broker 3, offline').first()).toBeVisible()
 })

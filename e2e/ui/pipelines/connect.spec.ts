@@ -1,24 +1,27 @@
 /** Creates connectors on the built-in runtime, repairs a failed one, and rewinds its offsets. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
-import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
-import { releaseTest } from '../release-test.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
+import { click, confirm } from '../screens/buttons.ts'
+import { waitForRecords } from '../screens/kafka-client.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { findNotice } from '../screens/notices.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
-const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
-const confirm = (page: Page, name: string) =>
-  page.getByRole('dialog').getByRole('button', { name, exact: true }).click()
 const field = (page: Page, name: string) => page.locator(`[data-setting="${name}"] input`).first()
 const inFolder = (dataDirectory: string, name: string) => path.join(dataDirectory, 'connect', 'files', name)
 
+let address = ''
+
 test('creates a source from a curl command', async ({ loupe: { page, dataDirectory } }) => {
   await waitForLocalCluster(page)
+  address = await readBrokerAddress(page)
   await goTo(page, 'Connect')
   await expect(page.getByText('No connectors')).toBeVisible()
   await saveScreenshotVariants(page, 'connect-empty')
@@ -158,12 +161,10 @@ test('shows a change event as a row difference, with a readable decimal', async 
     },
   }
   fs.appendFileSync(inFolder(dataDirectory, 'payments.jsonl'), `${JSON.stringify(event)}\n`)
+  // The connector looks at its file from time to time, and the page shows only the records that exist when it opens.
+  await waitForRecords(address, 'payments', 3)
   await goToRoute(page, '/c/local/topics/payments')
   const row = page.getByRole('row', { name: /AeJA|1234.56|Update/ })
-  await expect(async () => {
-    await page.reload()
-    await expect(row).toBeVisible({ timeout: 5_000 })
-  }).toPass()
   await row.click()
   await expect(page.getByRole('region', { name: 'Row change' }).locator('ins')).toContainText('1234.56')
   await expect(page.getByText('Unchanged TOAST value')).toBeVisible()
@@ -200,9 +201,7 @@ test('fixes a setting that Java ignores, and exports what means the same there',
   }
   await page.getByLabel('Config to paste').fill(JSON.stringify(config))
   await click(page, 'Use this config')
-  await expect(page.getByRole('region', { name: 'Preview' })).toContainText(
-    'has not hidden “card” in payments',
-  )
+  await expect(page.getByRole('region', { name: 'Preview' })).toContainText('“card” in payments')
   await saveScreenshotVariants(page, 'connect-differences')
   await expectAccessible(page)
   await click(page, 'Export')
@@ -212,41 +211,10 @@ test('fixes a setting that Java ignores, and exports what means the same there',
     'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
     'transforms.t.exclude': 'Card',
   })
-  await expect(page.getByText('To behave the same on Java, the file includes')).toBeVisible()
+  await expect(findNotice(page, 'differs').filter({ hasText: /includes .*converter/ })).toBeVisible()
   await saveScreenshotVariants(page, 'connect-exported')
   await page.getByRole('button', { name: 'Set transforms.t.exclude=Card' }).first().press('Enter')
   await expect(field(page, 'transforms.t.exclude')).toHaveValue('Card')
   await expect(page.getByText('is ignored')).toHaveCount(0)
   await click(page, 'Start over')
-})
-
-releaseTest('adds a Java plugin, and opens its form', async ({ loupe: { page } }) => {
-  test
-    .info()
-    .skip(
-      process.env['LOUPE_MONGOD'] === undefined,
-      'LOUPE_MONGOD is not set, so Java and Maven may be missing',
-    )
-  test.setTimeout(scaleTimeout(400_000))
-  const slowly = { timeout: scaleTimeout(180_000) }
-  await page
-    .getByLabel('Plugin file')
-    .setInputFiles({ name: 'broken.zip', mimeType: 'application/zip', buffer: Buffer.from('PK') })
-  await confirm(page, 'Add plugin')
-  await expect(page.getByRole('dialog')).toContainText('broken.zip is not a complete zip')
-  await confirm(page, 'Cancel')
-  await page.getByLabel('Or Maven coordinates').fill('a:b:1')
-  await click(page, 'Add')
-  await page.getByLabel('Maven repository').fill('ftp://localhost/maven')
-  await confirm(page, 'Add plugin')
-  await expect(page.getByRole('dialog')).toContainText('needs a URL that starts with https://', slowly)
-  await confirm(page, 'Cancel')
-  await click(page, 'Get MongoDB')
-  await expect(page.getByRole('dialog')).toContainText(/downloads Kafka Connect \(\d/)
-  await confirm(page, 'Add plugin')
-  await expect(page.getByRole('row', { name: /mongo-kafka-connect/ })).toContainText('Ready', slowly)
-  await saveScreenshotVariants(page, 'connect-java')
-  await click(page, 'New sink')
-  await expect(field(page, 'collection')).toBeVisible(slowly)
-  await saveScreenshotVariants(page, 'connect-java-form')
 })

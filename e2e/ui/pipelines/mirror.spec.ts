@@ -1,8 +1,9 @@
 /** Creates a mirror between two local clusters, verifies it, runs a drill and deletes it. */
-import type { Page } from '@playwright/test'
+
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
+import { click, confirm } from '../screens/buttons.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
@@ -10,9 +11,6 @@ import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 import { callLocal } from '../screens/workloads.ts'
 
 const START = { timeout: scaleTimeout(60_000) }
-const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
-const confirm = (page: Page, name: string) =>
-  page.getByRole('dialog').getByRole('button', { name, exact: true }).click()
 
 test('creates a mirror, verifies it, runs a drill and deletes it', async ({ loupe: { page } }) => {
   test.slow()

@@ -1,11 +1,18 @@
-/** The page of a persistent query, and the dry run. */
+/** The page of a persistent query with its warnings and repairs, the dry run, and Run on Flink. */
+
 import fs from 'node:fs'
 import type { Page } from '@playwright/test'
 import { runTestScript } from '../../../broker/ecosystem/ksql/engine/run-test-script.ts'
+import { startFakeGateway } from '../../../electron/testing/fake-gateway.ts'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
+import { click } from '../screens/buttons.ts'
+import { addConnection } from '../screens/connections.ts'
+import { withKafkaClient } from '../screens/kafka-client.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
+import { runSql } from '../screens/workloads.ts'
 
 test.describe.configure({ mode: 'serial' })
 
@@ -34,7 +41,6 @@ WHERE p.method <> 'invoice'
 GROUP BY c.city;`,
 ].join('\n')
 
-const click = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click()
 const steps = (page: Page) => page.getByRole('list', { name: 'Steps of this record' })
 
 async function type(page: Page, text: string): Promise<void> {
@@ -116,7 +122,83 @@ test('says what EMIT FINAL waits for, closes the window by hand, and survives a 
   await click(page, /^To the next close/)
   await expect(page.getByRole('grid', { name: 'Output so far' })).toContainText('invoice')
   await type(page, text.replace('payments', 'paymens'))
-  await expect(page.getByRole('alert').filter({ hasText: 'Did you mean PAYMENTS?' })).toBeVisible()
+  await expect(page.getByRole('alert').filter({ hasText: 'PAYMENTS' })).toBeVisible()
   await expect(steps(page)).toContainText('Closes')
   await saveScreenshotVariants(page, 'stream-dry-run-mistake')
+})
+
+const declare = (name: string) =>
+  `CREATE STREAM ${name} (k STRING KEY, n INT) WITH (KAFKA_TOPIC = '${name}', VALUE_FORMAT = 'JSON', PARTITIONS = 2);`
+const join = (name: string) =>
+  `CREATE STREAM ${name} AS SELECT * FROM orders o JOIN refunds p WITHIN 1 HOUR ON o.k = p.k;`
+const FAULTY_QUERIES = [
+  ...['orders', 'refunds', 'clicks'].map(declare),
+  join('paid'),
+  'CREATE TABLE totals AS SELECT k, SUM(n) FROM clicks GROUP BY k;',
+  "SET 'max.task.idle.ms' = '600000';",
+  join('patient'),
+].join(' ')
+
+test('shows a wait, a warning and a failure, and processes queries again', async ({ loupe: { page } }) => {
+  await waitForLocalCluster(page)
+  const address = await readBrokerAddress(page)
+  await runSql(page, FAULTY_QUERIES)
+  await withKafkaClient(address, async (client) => {
+    for (const [partition, topic] of ['orders', 'refunds'].entries())
+      await client.producer().send({ topic, partition, key: Buffer.from('a'), value: Buffer.from('{"n":1}') })
+    await client.admin.createPartitions('clicks', 3)
+  })
+  await goTo(page, 'Streams')
+  await expect(page.getByRole('row', { name: /^TOTALS/ })).toContainText('Failed')
+  await saveScreenshotVariants(page, 'streams-notices')
+  await page.getByRole('link', { name: 'PATIENT' }).click()
+  await expect(page.getByText('The query waits for older records')).toBeVisible()
+  await saveScreenshotVariants(page, 'query-waits')
+  for (const name of ['PAID', 'TOTALS']) {
+    await goTo(page, 'Streams')
+    await page.getByRole('link', { name }).click()
+    const notice = page.locator('.notice').filter({ hasText: 'REPROCESS' })
+    await expect(notice).toBeVisible()
+    await saveScreenshotVariants(page, `query-${name}`)
+    await notice.getByRole('button', { name: 'Process again' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Process again' }).click()
+    await expect(page.getByRole('dialog')).toBeHidden()
+    await expect(notice).toBeHidden()
+    await expect(page.getByText('Running').first()).toBeVisible()
+  }
+})
+
+// A fake stands in for the gateway.
+test('translates a local query, starts it on the gateway of another connection, and stops it', async ({
+  loupe,
+}) => {
+  const { page } = loupe
+  const gateway = await startFakeGateway()
+  try {
+    await waitForLocalCluster(page)
+    const bootstrap = await readBrokerAddress(page)
+    await addConnection(page, { name: 'Large', bootstrap, environment: 'Development', flinkUrl: gateway.url })
+    await click(page, 'Connection: Large')
+    await page.getByRole('menuitem', { name: /^Local cluster/ }).click()
+    await goTo(page, 'Streams')
+    await click(page, 'New query')
+    await page.locator('.sql-page .view-lines').first().click()
+    await page.keyboard.insertText(`CREATE STREAM o (customer STRING KEY, totalCents INT) WITH (KAFKA_TOPIC = 'orders', VALUE_FORMAT = 'JSON');
+CREATE TABLE spending AS SELECT customer, SUM(totalCents) AS cents FROM o WINDOW TUMBLING (SIZE 1 MINUTE) GROUP BY customer;`)
+    await page.keyboard.press('ControlOrMeta+a')
+    await click(page, 'Run on Flink…')
+    await expect(page.getByRole('dialog')).toContainText('watermark')
+    await saveScreenshotVariants(page, 'flink-translation')
+    await expectAccessible(page)
+    await click(page, 'Start the job')
+    const jobs = page.getByRole('grid', { name: 'Jobs of Flink' })
+    await expect(jobs).toContainText('Running')
+    expect(gateway.statements.join()).toContain('SUM(')
+    await saveScreenshotVariants(page, 'flink-jobs')
+    await click(page, 'Stop…')
+    await click(page, 'Stop')
+    await expect(jobs).toContainText('Canceled')
+  } finally {
+    gateway.stop()
+  }
 })

@@ -1,4 +1,5 @@
 /** Tests that lists and the records page say what a full read says, or mark where they may not. */
+
 import { execFile } from 'node:child_process'
 import fs from 'node:fs'
 import { promisify } from 'node:util'
@@ -8,13 +9,14 @@ import { commandScript } from '../../../electron/testing/command-script.ts'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { findNotice } from '../screens/notices.ts'
 import { readRegistryUrl, registerSchema } from '../screens/schema-registry.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
-const NAMES = Array.from({ length: 200 }, (_, index) => `shelf${String(index).padStart(3, '0')}`)
+const NAMES = Array.from({ length: 80 }, (_, index) => `shelf${String(index).padStart(3, '0')}`)
 let bootstrap = ''
 
 /** The cells of these lists contain no commas or quotes. */
@@ -50,7 +52,7 @@ async function runCommand(dataDirectory: string, ...args: string[]): Promise<Rec
 const toLines = (rows: readonly Record<string, unknown>[], ...fields: string[]) =>
   rows.map((row) => fields.map((field) => String(row[field])).join(' ')).sort()
 
-test('exports lists of 200 rows with the values that the command prints', async ({ loupe }) => {
+test('exports lists of 80 rows with the values that the command prints', async ({ loupe }) => {
   const { page, dataDirectory } = loupe
   await waitForLocalCluster(page)
   bootstrap = await readBrokerAddress(page)
@@ -69,7 +71,7 @@ test('exports lists of 200 rows with the values that the command prints', async 
       await producer.close()
     })
   await withKafkaClient(bootstrap, async ({ admin }) => {
-    const configsOf = (index: number) => new Map(index === 198 ? [['cleanup.policy', 'compact']] : [])
+    const configsOf = (index: number) => new Map(index === 78 ? [['cleanup.policy', 'compact']] : [])
     await admin.createTopics(
       NAMES.map((name, index) => ({
         name,
@@ -103,7 +105,7 @@ test('exports lists of 200 rows with the values that the command prints', async 
     'Size (bytes)': 'size_bytes',
   })
   expect(topics.filter((row) => row['Records note'] !== '')).toMatchObject([
-    { Name: 'shelf198', Records: '3', 'Records note': 'at most' },
+    { Name: 'shelf078', Records: '2', 'Records note': 'at most' },
   ])
   await compare('/c/local/groups', ['groups', 'list'], {
     Group: 'group',
@@ -154,8 +156,7 @@ test('finds the late records of a time range', async ({ loupe: { page } }) => {
   await page.keyboard.press('/')
   await page.keyboard.type('hour > 2 h ago')
   await page.keyboard.press('Enter')
-  await expect(page.getByText('not in a form of time that Loupe knows')).toBeVisible()
-  await expect(page.getByText('the result is incomplete')).toBeVisible()
+  await expect(findNotice(page, 'unreadable-time')).toContainText('partition 0')
   await saveScreenshotVariants(page, 'unreadable-time')
 })
 

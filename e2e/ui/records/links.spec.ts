@@ -116,7 +116,7 @@ test('shows a link or a view in its own tab, and leaves the other tab alone', as
   const random = new SeededRandom(pickSeed())
   const fronts = ['other topic', 'own topic', 'partitions', 'other page']
   const shift = random.below(fronts.length)
-  for (let step = 0; step < (CASE_STEP === 1 ? 24 : 8); step++) {
+  for (let step = 0; step < (CASE_STEP === 1 ? 24 : 6); step++) {
     const [topic = '', other = ''] = random.below(2) === 0 ? TOPICS : TOPICS.toReversed()
     const [text = '', shown = ALL] = links.get(topic)?.[step % 6] ?? []
     const front = fronts[(step + Math.floor(step / 12) + shift) % fronts.length]

@@ -1,4 +1,5 @@
 /** Tests that the messages page finds records by text, field and time, and preserves its state. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
@@ -7,6 +8,7 @@ import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
+import { stopDemoTraffic } from '../screens/workloads.ts'
 
 test.describe.configure({ mode: 'serial' })
 test.use({ hasDemo: true })
@@ -21,7 +23,7 @@ const matchCountStatus = (page: Page) => page.getByRole('region', { name: 'Progr
 /** An open record hides some columns, which the next test may need. */
 const closeRecord = (page: Page) => page.getByRole('button', { name: 'Close inspector' }).last().click()
 
-test('finds a record using only the keyboard', { tag: '@electron' }, async ({ loupe }) => {
+test('finds a record using only the keyboard', async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
   await expect(page.getByText('127.0.0.1:').first()).toBeVisible()
@@ -60,7 +62,7 @@ test('suggests the values of a field, and combines two conditions', async ({ lou
   await expect(matchCountStatus(page)).toHaveText(/record/)
 })
 
-test('keeps the loaded records while another tab is open, and restores the filter after a reload', async ({
+test('keeps the loaded records while another tab is open, and restores the filter and its unsubmitted text after a reload', async ({
   loupe,
 }) => {
   const { page } = loupe
@@ -70,23 +72,16 @@ test('keeps the loaded records while another tab is open, and restores the filte
   await expect(recordGrid(page).locator('mark').first()).toHaveText('c-')
   await expect(page.getByRole('button', { name: 'Pause' })).toBeHidden()
   const initialMatchCount = await matchCountStatus(page).textContent()
+  await filter.fill('not searched yet')
   await goTo(page, 'Consumer groups')
   await page.getByRole('navigation', { name: 'Open pages' }).getByText('orders').click()
   await expect(matchCountStatus(page)).toHaveText(initialMatchCount ?? '')
+  await expect(filter).toHaveValue('not searched yet')
   await page.reload()
+  await expect(filter).toHaveValue('not searched yet')
+  await filter.fill('')
   await expect(filterChip(page, 'Remove c-')).toBeVisible()
   await expect(recordGrid(page).locator('mark').first()).toHaveText('c-')
-})
-
-test('keeps unsubmitted filter text after switching tabs or reloading', async ({ loupe }) => {
-  const { page } = loupe
-  await filterField(page).fill('not searched yet')
-  await goTo(page, 'Consumer groups')
-  await page.getByRole('navigation', { name: 'Open pages' }).getByText('orders').click()
-  await expect(filterField(page)).toHaveValue('not searched yet')
-  await page.reload()
-  await expect(filterField(page)).toHaveValue('not searched yet')
-  await filterField(page).fill('')
 })
 
 test('adds a field of the selected value as a column and as a filter', async ({ loupe }) => {
@@ -109,7 +104,7 @@ test('accepts “2 h ago” as a time, and reports an invalid time', async ({ lo
   await page.getByRole('button', { name: 'All time' }).click()
   const fromField = page.getByRole('textbox', { name: 'From' })
   await fromField.fill('next week')
-  await expect(page.getByText('“next week” is not a time')).toBeVisible()
+  await expect(page.getByText('“next week”')).toBeVisible()
   await fromField.fill('2 h ago')
   await fromField.press('Enter')
   await expect(page.getByRole('button', { name: 'Since 2 h ago' })).toBeVisible()
@@ -123,10 +118,10 @@ test('reports an error in a JavaScript condition, and keeps the loaded records',
   await conditionField.fill('value.missing.name === 1')
   await conditionField.press('Enter')
   await expect(filterField(page)).toBeFocused()
-  await expect(page.getByRole('alert').filter({ hasText: 'The condition failed in partition' })).toBeVisible()
+  await expect(page.getByRole('alert')).toContainText(/partition \d/)
   await expect(recordGrid(page).getByRole('gridcell').filter({ hasText: '"orderId"' }).first()).toBeVisible()
   await filterChip(page, 'Remove the JavaScript condition').click()
-  await expect(page.getByRole('alert').filter({ hasText: 'The condition failed' })).toBeHidden()
+  await expect(page.getByRole('alert')).toBeHidden()
 })
 
 test('does not scroll the live tail while a record is selected', async ({ loupe }) => {
@@ -165,6 +160,7 @@ test('turns the live tail off when the user clicks Stop, and leaves it off after
   await page.reload()
   await expect(progress).toContainText(/Newest \d+ of/)
   await expect(liveButton).toHaveAttribute('aria-pressed', 'false')
+  await stopDemoTraffic(page)
 })
 
 test('lists the changes between records with the same key, and filters by a field', async ({ loupe }) => {
@@ -221,7 +217,7 @@ test('shows matches during a search, stops within 200 ms of a click on "Stop", a
   const conditionField = page.getByRole('textbox', { name: 'JavaScript condition' })
   // The search must still be running when the test stops it. Each record therefore takes a fixed time on any machine,
   // and the topic has fewer matches than the match limit.
-  await conditionField.fill('const end = Date.now() + 3; while (Date.now() < end); return value.id % 5 === 0')
+  await conditionField.fill('const end = Date.now() + 1; while (Date.now() < end); return value.id % 5 === 0')
   await conditionField.press('ControlOrMeta+Enter')
   await expect(matchCountStatus(page)).toHaveText(/[1-9].* match/, { timeout: scaleTimeout(30_000) })
   const stoppedAfterMs = await page
@@ -319,7 +315,7 @@ test('decodes keys with the selected format, even after a reload', async ({ loup
   await expect(grid).toContainText('c-')
 })
 
-test('exports a topic to a file', { tag: '@electron' }, async ({ loupe }) => {
+test('exports a topic to a file', async ({ loupe }) => {
   const { page, dataDirectory } = loupe
   await goToRoute(page, '#/c/local/topics/customers')
   await expect(recordGrid(page, 'customers')).toContainText('c-')

@@ -1,18 +1,21 @@
 /** Produces single records and runs bulk produce jobs, and verifies the bytes of the stored records. */
+
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import type { Page } from '@playwright/test'
 import { readRecord } from '#broker/client'
+import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { systemRuntime } from '#broker/system'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { findNotice } from '../screens/notices.ts'
+import { readRegistryUrl, registerSchema } from '../screens/schema-registry.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
-test.use({ hasDemo: true })
 
 async function chooseInput(page: Page, part: 'key' | 'value', name: string): Promise<void> {
   await page.getByTitle(`Format of the ${part}`).click()
@@ -20,13 +23,27 @@ async function chooseInput(page: Page, part: 'key' | 'value', name: string): Pro
   await page.getByTitle(`Format of the ${part}`).click()
 }
 
-const TOPIC = 'orders.dead-letters'
+const TOPIC = 'greetings'
+
+let address = ''
+
+async function createTopics(page: Page): Promise<void> {
+  await waitForLocalCluster(page)
+  address = await readBrokerAddress(page)
+  const schema = '{"type":"record","name":"shop.Payment","fields":[{"name":"orderId","type":"long"}]}'
+  const id = await registerSchema(await readRegistryUrl(page), 'payments-value', { schema })
+  await withKafkaClient(address, async (client) => {
+    await createTopic(client, { name: TOPIC, values: [] })
+    await createTopic(client, { name: 'customers', values: [Buffer.from('{"name":"Ada"}')] })
+    await createTopic(client, { name: 'payments', values: [withSchemaFrame(id, Buffer.of(2))] })
+  })
+}
 
 test('keeps a bulk produce job running while the panel is closed, and lets the user pause and stop the job', async ({
   loupe,
 }) => {
   const { page } = loupe
-  await waitForLocalCluster(page)
+  await createTopics(page)
   await goToRoute(page, `#/c/local/topics/${TOPIC}?tab=messages&produce=true`)
   const panel = page.getByRole('region', { name: `Produce to ${TOPIC}` })
   await panel.getByRole('radio', { name: 'Many' }).click()
@@ -116,7 +133,8 @@ test('shows a produced record even if the filter excludes it', async ({ loupe })
   await chooseInput(page, 'value', 'Null')
   await panel.getByRole('combobox', { name: 'Key', exact: true }).fill('p-1')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(panel.getByRole('status')).toContainText(['the tombstone deletes nothing', 'Acknowledged by'])
+  await expect(panel.getByRole('status').last()).toContainText('Acknowledged by')
+  await expect(findNotice(panel, 'hint')).toContainText('tombstone')
   const grid = page.getByRole('grid', { name: 'Records of payments' })
   await expect(grid).toContainText('Just sent, outside the filter')
   await expect(grid).toContainText('p-1')
@@ -133,10 +151,9 @@ interface StoredRecord {
 }
 
 /** Reads the records at the given offsets from the only partition of `COPY_TOPIC`. */
-async function readStoredRecords(page: Page, offsets: readonly number[]): Promise<readonly StoredRecord[]> {
+async function readStoredRecords(offsets: readonly number[]): Promise<readonly StoredRecord[]> {
   const records: StoredRecord[] = []
-  await goTo(page, 'Local clusters')
-  await withKafkaClient(await readBrokerAddress(page), async (client) => {
+  await withKafkaClient(address, async (client) => {
     for (const offset of offsets) {
       const address = { topic: COPY_TOPIC, partition: 0, offset, topicId: null }
       const readResult = await readRecord(client, address, { runtime: systemRuntime })
@@ -160,8 +177,7 @@ test('“Edit as new” sends the same bytes', async ({ loupe }) => {
       { key: 'null', value: null },
     ],
   }
-  await goTo(page, 'Local clusters')
-  await withKafkaClient(await readBrokerAddress(page), async (client) => {
+  await withKafkaClient(address, async (client) => {
     await createTopic(client, { name: COPY_TOPIC, values: [] })
     const producer = client.producer()
     await producer.send({ topic: COPY_TOPIC, partition: 0, ...originalRecord })
@@ -176,7 +192,7 @@ test('“Edit as new” sends the same bytes', async ({ loupe }) => {
   await expect(producePanel(page).locator('.monaco-editor').first()).toBeVisible()
   await producePanel(page).getByRole('button', { name: /^Send/ }).first().click()
   await expect(producePanel(page).getByRole('status')).toContainText('Acknowledged by')
-  expect(await readStoredRecords(page, [0, 1])).toEqual([originalRecord, originalRecord])
+  expect(await readStoredRecords([0, 1])).toEqual([originalRecord, originalRecord])
 })
 
 test('stores a null key as null and an empty key as zero bytes', async ({ loupe }) => {
@@ -189,7 +205,7 @@ test('stores a null key as null and an empty key as zero bytes', async ({ loupe 
     await producePanel(page).getByRole('button', { name: /^Send/ }).last().click()
     await expect(sentItems).toHaveCount(index + 2)
   }
-  const records = await readStoredRecords(page, [2, 3])
+  const records = await readStoredRecords([2, 3])
   expect(records.map(({ key }) => key)).toEqual([null, Buffer.alloc(0)])
 })
 
@@ -204,7 +220,7 @@ test('keeps the list of sent records after a reload, and “Send again” produc
   await expect(sentItems).toHaveCount(3)
   await sentItems.last().getByRole('button', { name: 'Send again' }).click()
   await expect(sentItems).toHaveCount(4)
-  const [firstRecord, resentRecord] = await readStoredRecords(page, [0, 4])
+  const [firstRecord, resentRecord] = await readStoredRecords([0, 4])
   expect(resentRecord).toEqual(firstRecord)
 })
 
@@ -220,7 +236,7 @@ test('reports a value that does not match the schema before it asks to confirm a
   await page.keyboard.insertText('["{{key}}"]')
   await panel.getByRole('textbox', { name: 'Total' }).fill('100000')
   await panel.getByRole('button', { name: /^Start/ }).click()
-  await expect(panel.locator('.notice--bad')).toContainText('expects record shop.Payment')
+  await expect(panel.locator('.notice--bad')).toContainText('shop.Payment')
   await expect(page.getByRole('dialog')).toBeHidden()
 })
 
@@ -228,8 +244,6 @@ test('copies a curl command that writes the same bytes through the REST proxy', 
   loupe: { page },
 }) => {
   const [topic, value] = ['over-http', `{"id":9007199254740993,"note":"it's $(date) €"}`]
-  await waitForLocalCluster(page)
-  const address = await readBrokerAddress(page)
   await withKafkaClient(address, (client) => createTopic(client, { name: topic, values: [] }))
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await goToRoute(page, `#/c/local/topics/${topic}?tab=messages&produce=true`)
@@ -262,8 +276,6 @@ test('starts with the newest record in an editor of 20 lines, and changes one ne
   const topic = 'transfers'
   const value =
     '\ufeff{"id" : 9007199254740993,\r\n "body": {"amount":10.10, "to":"\\u00e4", "status":"RJCT"}}\n'
-  await waitForLocalCluster(page)
-  const address = await readBrokerAddress(page)
   await withKafkaClient(address, (client) =>
     createTopic(client, { name: topic, values: [Buffer.from('older'), Buffer.from(value)] }),
   )

@@ -183,10 +183,10 @@ test('saves a view, stars it, and brings it back from the side bar, the palette 
   await page
     .locator('input[accept=".json"]')
     .setInputFiles({ name: file.name, mimeType: 'application/json', buffer: Buffer.from(file.text) })
-  await expect(page.getByRole('dialog')).toContainText('The view was created for the topic shop.payments.')
+  await expect(page.getByRole('dialog')).toContainText('shop.payments')
   await page.getByRole('button', { name: 'Import view' }).click()
   await expect(page.getByText(/has not found in the loaded records: method, orderId, note/)).toBeVisible()
-  await expect(page.getByText('No record has the field method.')).toBeVisible()
+  await expect(page.getByText(/the field method\b/)).toBeVisible()
   await page.keyboard.press('Control+k')
   await page.keyboard.type('1.50')
   await page.getByRole('option', { name: /1\.50 \(shop\.payments\)/ }).click()

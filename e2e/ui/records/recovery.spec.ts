@@ -5,18 +5,20 @@ import { readPartitions } from '../../../electron/testing/copy-fixture.ts'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
-import { nodeRow } from '../screens/local-cluster.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { findNotice } from '../screens/notices.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
-import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
+import { goToRoute, shortenPolls, waitForLocalCluster } from '../screens/shell.ts'
+
+test.use({ sampleSeconds: 2 })
 
 test('skips a broken record, undoes the skip, and sends the repaired copy back', async ({
   loupe: { page },
 }) => {
+  await shortenPolls(page)
   await waitForLocalCluster(page)
-  const address = await nodeRow(page, 'Broker 1')
-    .getByText(/^127\.0\.0\.1:\d+$/)
-    .textContent()
-  await withKafkaClient(address ?? '', async (client) => {
+  const address = await readBrokerAddress(page)
+  await withKafkaClient(address, async (client) => {
     await createTopic(client, {
       name: 'invoices',
       values: ['{"id":1}', '{"id":2}', '{"id":'].map((text) => Buffer.from(text)),
@@ -76,10 +78,8 @@ test('skips a broken record, undoes the skip, and sends the repaired copy back',
 test('leaves out a dead letter whose key has a newer record', async ({ loupe: { page } }) => {
   const topic = 'prod.eu-west-1.billing.customer-account-balance-snapshots.v1'
   await waitForLocalCluster(page)
-  const address = await nodeRow(page, 'Broker 1')
-    .getByText(/^127\.0\.0\.1:\d+$/)
-    .textContent()
-  await withKafkaClient(address ?? '', async (client) => {
+  const address = await readBrokerAddress(page)
+  await withKafkaClient(address, async (client) => {
     await createTopic(client, { name: topic, values: [], configs: new Map([['cleanup.policy', 'compact']]) })
     await createTopic(client, { name: `${topic}.dlq`, values: [] })
     const producer = client.producer()
@@ -99,7 +99,7 @@ test('leaves out a dead letter whose key has a newer record', async ({ loupe: { 
   await saveScreenshotVariants(page, 'dead-letters-outdated')
   await page.getByRole('button', { name: 'Send back 1…' }).click()
   const dialog = page.getByRole('dialog')
-  await expect(dialog).toContainText('The key of 1 letter has a newer record')
+  await expect(findNotice(dialog, 'hint').filter({ hasText: '1 letter' })).toContainText(topic)
   await saveScreenshotVariants(page, 'send-back-outdated')
   await expectAccessible(page)
   const choice = dialog.getByRole('checkbox', { name: 'Also send the 1 outdated record' })
@@ -107,7 +107,7 @@ test('leaves out a dead letter whose key has a newer record', async ({ loupe: { 
   await expect(dialog).toContainText('Send back 2 records')
   await choice.uncheck()
   await expect(dialog).toContainText(`Loupe searched ${topic}`)
-  await withKafkaClient(address ?? '', async (client) => {
+  await withKafkaClient(address, async (client) => {
     const producer = client.producer()
     await producer.send({ topic, key: Buffer.from('b'), value: Buffer.from('{"balance":9}') })
     await producer.close()
@@ -132,10 +132,8 @@ test("edits a dead letter in Connect's envelope", async ({ loupe: { page } }) =>
       payload: { zip, born: 5_173 },
     })
   await waitForLocalCluster(page)
-  const address = await nodeRow(page, 'Broker 1')
-    .getByText(/^127\.0\.0\.1:\d+$/)
-    .textContent()
-  await withKafkaClient(address ?? '', async (client) => {
+  const address = await readBrokerAddress(page)
+  await withKafkaClient(address, async (client) => {
     await createTopic(client, { name: topic, values: [] })
     await createTopic(client, { name: `${topic}.dlq`, values: [] })
     const producer = client.producer()
@@ -167,10 +165,8 @@ test('holds an unchecked change event, and refuses an edit that does not fit', a
 }) => {
   const topic = 'stock'
   await waitForLocalCluster(page)
-  const address = await nodeRow(page, 'Broker 1')
-    .getByText(/^127\.0\.0\.1:\d+$/)
-    .textContent()
-  await withKafkaClient(address ?? '', async (client) => {
+  const address = await readBrokerAddress(page)
+  await withKafkaClient(address, async (client) => {
     await createTopic(client, { name: topic, values: [] })
     await createTopic(client, { name: `${topic}.dlq`, values: [] })
     const producer = client.producer()

@@ -9,7 +9,8 @@ import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
-const SUBJECT_COUNT = 5_000
+/** More than the list loads with one request. */
+const SUBJECT_COUNT = 1_100
 
 const avroRecord = (name: string, fields: readonly object[]) =>
   JSON.stringify({ type: 'record', name, fields })
@@ -24,7 +25,7 @@ test.beforeEach(async ({ loupe: { page } }) => {
   registryUrl = await readRegistryUrl(page)
 })
 
-test('lists 5,000 subjects', async ({ loupe: { page } }) => {
+test('lists 1,100 subjects', async ({ loupe: { page } }) => {
   await registerSchema(registryUrl, 'shop.Money', {
     schema: avroRecord('Money', [{ name: 'cents', type: 'long' }]),
   })
@@ -38,7 +39,7 @@ test('lists 5,000 subjects', async ({ loupe: { page } }) => {
   }
   await writeSubjects(bootstrap, new Map([...subjects, ['broken-value', brokenSchema]]))
   await goTo(page, 'Schemas')
-  await expect(page.getByText(/^5.\d{3} subjects$/).first()).toBeVisible()
+  await expect(page.getByText(/^1.100 subjects$/).first()).toBeVisible()
   await expect(page.getByRole('row', { name: /broken-value/ })).toBeVisible()
 })
 

@@ -1,9 +1,11 @@
 /** Reads topics together: the list, the inspector, a filter, Live, a link and the export. */
+
 import fs from 'node:fs'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { findNotice } from '../screens/notices.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
@@ -72,7 +74,7 @@ test('reads the selected topics in one list', async ({ loupe: { page } }) => {
   const folder = createTemporaryFolder()
   await page.getByLabel('Folder').fill(folder)
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('letter case')
+  await expect(findNotice(page, 'refused')).toContainText('PAID')
   await saveScreenshotVariants(page, 'several-export-refused')
   await page.getByRole('button', { name: 'Ignore letter case' }).click()
   await expect(page.getByRole('dialog')).toContainText('Exported 4 records')

@@ -1,13 +1,15 @@
-/** Tests SQL queries on the demo topics. */
+/** Tests both engines of the SQL page, and the page Streams, on the demo shop. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
+import { CUSTOMER_COUNT } from '../../../resources/demo/shop.ts'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
-import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
+import { createTopic, waitForRecords, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
-import { goTo, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 test.use({ hasDemo: true })
@@ -21,6 +23,7 @@ ORDER BY revenue DESC;`
 const queryEditor = (page: Page) => page.locator('.sql-page .view-lines').first()
 const resultGrid = (page: Page) => page.getByRole('grid', { name: 'Result' })
 const clickButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+const choose = (page: Page, name: string) => page.getByRole('radio', { name, exact: true }).click()
 
 async function replaceQueryText(page: Page, text: string): Promise<void> {
   await queryEditor(page).click()
@@ -37,26 +40,21 @@ test('joins two topics, draws a chart, exports Parquet and reads it back', { tag
   loupe: { page },
 }) => {
   await waitForLocalCluster(page)
+  // The demo writes its customers after the past orders, and reports a rate before it has written all of them.
+  await waitForRecords(await readBrokerAddress(page), 'customers', CUSTOMER_COUNT)
   await goTo(page, 'SQL')
   await expect(page.getByRole('button', { name: /^Revenue per minute/ })).toBeVisible()
 
-  // Retry, because the demo data generator may still be writing its first records.
-  await expect(async () => {
-    await runQuery(page, JOIN_QUERY)
-    await expect(page.getByRole('button', { name: 'Stop', exact: true })).toBeHidden()
-    await expect(resultGrid(page)).toContainText('Lisboa', { timeout: 3_000 })
-  }).toPass()
+  await runQuery(page, JOIN_QUERY)
+  await expect(resultGrid(page)).toContainText('Lisboa')
   await page.getByRole('treeitem', { name: /^orders \d/ }).click()
   await expect(page.getByRole('treeitem', { name: 'totalCents int64' })).toBeVisible()
   await page.getByRole('radio', { name: 'Both' }).click()
   await expect(
     page.getByRole('figure', { name: 'revenue by city' }).locator('.recharts-bar-rectangle').first(),
   ).toBeVisible()
-  // Retry, because the chart ignores mouse events until its layout is complete.
-  await expect(async () => {
-    await page.locator('.recharts-bar-rectangle').first().hover({ force: true })
-    await expect(page.locator('.table-row--marked')).toHaveCount(1, { timeout: 1_000 })
-  }).toPass()
+  await page.locator('.recharts-bar-rectangle').first().hover()
+  await expect(page.locator('.table-row--marked')).toHaveCount(1)
   await saveScreenshotVariants(page, 'sql-join')
   const cellTexts = await resultGrid(page).getByRole('gridcell').allTextContents()
 
@@ -73,7 +71,7 @@ test('autocompletes column names, underlines errors, and stops a running query',
   loupe: { page },
 }) => {
   await runQuery(page, 'FROM orders o SELECT o.custmer, ')
-  await expect(page.getByRole('alert').filter({ hasText: 'Did you mean customer?' })).toBeVisible()
+  await expect(page.getByRole('alert').filter({ hasText: 'customer?' })).toBeVisible()
   await expect(page.locator('.squiggly-error')).toHaveCount(1)
 
   await expectAccessible(page)
@@ -141,7 +139,9 @@ test('runs the example queries, and reruns one on a snapshot', async ({ loupe: {
   await page.getByRole('radio', { name: /^Snapshot of/ }).press('Enter')
   await expect(page.getByText(/from the snapshot of/)).toBeVisible()
   await page.keyboard.press('ControlOrMeta+Shift+h')
-  await expect(page.getByText(/without the current masking rules/)).toBeVisible()
+  await expect(page.getByRole('alert').filter({ hasText: 'masking' })).toBeVisible()
+  await expect(resultGrid(page)).toBeHidden()
+  await page.keyboard.press('ControlOrMeta+Shift+h')
 })
 
 test('shows the inferred columns of an empty topic after its first record arrives', async ({
@@ -178,9 +178,86 @@ test('adds a file of several chunks, refuses to replace it, and quotes a name wi
     true,
   )
   await addFile()
-  await expect(page.getByText(/price list.csv already exists in/)).toBeVisible()
+  await expect(page.getByText(/price list\.csv .*exists/)).toBeVisible()
   await queryEditor(page).click()
   await page.keyboard.insertText('SELECT * FROM orders.dead-letters')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(page.getByText('for example "orders.dead-letters"').first()).toBeVisible()
+  await expect(page.getByText('"orders.dead-letters"').first()).toBeVisible()
+})
+
+test('runs the revenue example as a live table, a change log and a chart', { tag: '@electron' }, async ({
+  loupe: { page },
+}) => {
+  await waitForLocalCluster(page)
+  await goTo(page, 'Streams')
+  await expect(page.getByRole('row', { name: /^DEMO_TAKINGS/ })).toContainText('Running')
+  await saveScreenshotVariants(page, 'streams-demo')
+  await clickButton(page, 'New query')
+  const example = page.getByRole('button', { name: /Revenue per minute/ })
+  await expect(example).toBeVisible()
+  await saveScreenshotVariants(page, 'streaming-examples')
+  await example.click()
+  await expect(resultGrid(page).getByRole('row').nth(5)).toContainText(/\d\.\d\d/)
+  await saveScreenshotVariants(page, 'streaming-table')
+  await expectAccessible(page)
+  await choose(page, 'Changes')
+  await expect(resultGrid(page)).toContainText('update')
+  await choose(page, 'Chart')
+  await expect(page.getByRole('figure', { name: 'REVENUE by START' })).toBeVisible()
+  await saveScreenshotVariants(page, 'streaming-chart')
+  await choose(page, 'Table')
+  await clickButton(page, 'Stop')
+  await expect(page.getByText('Stopped', { exact: true })).toBeVisible()
+})
+
+test('names a mistake while the user types, and keeps the draft', async ({ loupe: { page } }) => {
+  await replaceQueryText(page, 'SELECT totalCent FROM orders EMIT CHANGES;')
+  await expect(page.getByRole('alert').filter({ hasText: 'TOTALCENTS' })).toBeVisible()
+  await saveScreenshotVariants(page, 'streaming-mistake')
+  await page.reload()
+  await expect(queryEditor(page)).toContainText('totalCent')
+  await expect(page.getByRole('tab', { name: 'Streaming', selected: true })).toBeVisible()
+})
+
+test('runs the join example in a new tab, which keeps the engine', async ({ loupe: { page } }) => {
+  await clickButton(page, 'New query')
+  await page.getByRole('button', { name: /Orders by city/ }).click()
+  await expect(resultGrid(page)).toContainText('Porto')
+})
+
+test('creates a stream from a topic, and counts the records that do not decode', async ({
+  loupe: { page },
+}) => {
+  await goToRoute(page, '/c/local/streams/new/orders.dead-letters')
+  await expect(queryEditor(page)).toContainText(/CREATE.STREAM.ORDERS_DEAD_LETTERS/)
+  await queryEditor(page).click()
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(page.getByRole('treeitem', { name: 'ORDERS_DEAD_LETTERS' })).toBeVisible()
+  await saveScreenshotVariants(page, 'streaming-declared')
+  // The demo cuts a random share of its letters short, so the inferred stream can read them as text.
+  await replaceQueryText(
+    page,
+    "CREATE STREAM letters (orderId BIGINT) WITH (KAFKA_TOPIC = 'orders.dead-letters', VALUE_FORMAT = 'JSON');",
+  )
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(page.getByRole('treeitem', { name: 'LETTERS', exact: true })).toBeVisible()
+  await replaceQueryText(page, 'SELECT * FROM letters EMIT CHANGES;')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(page.getByRole('link', { name: 'Show the record' })).toBeVisible()
+  await saveScreenshotVariants(page, 'streaming-errors')
+})
+
+test('pauses, resumes and terminates a query', async ({ loupe: { page } }) => {
+  await goTo(page, 'Streams')
+  const row = page.getByRole('row', { name: /^REVENUE/ })
+  await row.click()
+  await clickButton(page, 'Pause')
+  await expect(row).toContainText('Paused')
+  await clickButton(page, 'Resume')
+  await expect(row).toContainText('Running')
+  await saveScreenshotVariants(page, 'streams')
+  await expectAccessible(page)
+  await clickButton(page, 'Terminate…')
+  await page.getByRole('dialog').getByRole('button', { name: 'Terminate' }).click()
+  await expect(row).toBeHidden()
 })

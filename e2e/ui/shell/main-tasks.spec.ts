@@ -44,7 +44,9 @@ test('creates a topic', async ({ loupe }) => {
   await expect(page.getByText(TOPIC).first()).toBeVisible()
 })
 
-test('lists the allowed characters if a topic name is invalid', async ({ loupe }) => {
+test('lists the allowed characters if a topic name is invalid, and reports an existing name while the user types', async ({
+  loupe,
+}) => {
   const { page } = loupe
   await goTo(page, 'Topics')
   await page.getByRole('button', { name: 'New topic' }).click()
@@ -52,6 +54,9 @@ test('lists the allowed characters if a topic name is invalid', async ({ loupe }
   await dialog.getByLabel('Name', { exact: false }).first().fill('not a name')
   await dialog.getByRole('button', { name: /^Create/ }).click()
   await expect(dialog).toContainText(/letters, digits/i)
+  await dialog.getByLabel('Name', { exact: true }).fill('orders')
+  await expect(dialog.getByText('already exists')).toBeInViewport({ ratio: 1 })
+  await expect(dialog.getByRole('button', { name: /^Create/ })).toBeInViewport({ ratio: 1 })
   await page.keyboard.press('Escape')
 })
 
@@ -142,7 +147,9 @@ test('opens the "Reset offsets" page from a point in the lag history, using the 
   await expect(page.getByRole('radio', { name: 'Time' })).toHaveAttribute('aria-checked', 'true')
 })
 
-test('shows under-replicated partitions while a broker is stopped', async ({ loupe }) => {
+test('shows under-replicated partitions and offline replicas while a broker is stopped', async ({
+  loupe,
+}) => {
   const { page } = loupe
   await goTo(page, 'Local clusters')
   const row = nodeRow(page, 'Broker 2')
@@ -152,6 +159,10 @@ test('shows under-replicated partitions while a broker is stopped', async ({ lou
   const problem = page.getByRole('listitem').filter({ hasText: 'Broker 2 is down' })
   await expect(problem).toContainText('under-replicated', { timeout: scaleTimeout(15_000) })
   await expect(page.getByText(/^All \d+ partitions have a leader$/)).toBeVisible()
+  await goToRoute(page, '#/c/local/topics/orders?tab=partitions')
+  await expect(
+    page.getByRole('grid', { name: 'Partitions' }).getByTitle('Broker 2, offline').first(),
+  ).toBeVisible()
   await goTo(page, 'Local clusters')
   await row.getByRole('button', { name: 'Start broker 2' }).click()
   await expect(row).toContainText('Running', { timeout: scaleTimeout(20_000) })

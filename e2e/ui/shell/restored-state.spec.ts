@@ -1,14 +1,20 @@
-/** Tests that UI state is restored after a tab switch, and after the app restarts on a different port. */
+/** Tests that UI state is restored after a tab switch and after a restart on another port, and opens the manual. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, test } from '../fixtures.ts'
-import { goTo, waitForLocalCluster } from '../screens/shell.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { saveScreenshot } from '../screens/screenshot.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
-test.use({ hasDemo: true })
 
 test('keeps the selected topics while another tab is open', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
+    createTopic(client, { name: 'customers', values: [] }),
+  )
   await goTo(page, 'Topics')
   await page
     .getByRole('row', { name: /customers/ })
@@ -46,3 +52,27 @@ function readStoredState(dataDirectory: string): string {
   const files = fs.readdirSync(workspaceDirectory).filter((name) => name.endsWith('.json'))
   return files.map((name) => fs.readFileSync(path.join(workspaceDirectory, name), 'utf8')).join('\n')
 }
+
+test('finds a section of the manual, and shows its contents and pictures', async ({ loupe: { page } }) => {
+  await goToRoute(page, '#/manual/README')
+  const search = page.getByLabel('Search the manual')
+  await search.fill('how do I reset offsets')
+  await expect(page.getByRole('list', { name: 'Results' }).getByRole('link').first()).toContainText(
+    'Consumer groups › Reset offsets',
+  )
+  await search.press('ArrowDown')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('heading', { name: 'Reset offsets' })).toBeInViewport()
+  const picture = page.getByRole('img', { name: 'A consumer group with its lag' })
+  await expect(picture).not.toHaveJSProperty('naturalWidth', 0)
+  await saveScreenshot(page, 'manual-search')
+
+  await search.fill('xyzzy')
+  await expect(page.getByText('No section contains all of these words.')).toBeVisible()
+  await search.fill('')
+  await page
+    .getByRole('list', { name: 'On this page' })
+    .getByRole('link', { name: 'History and forecast' })
+    .click()
+  await expect(page.getByRole('heading', { name: 'History and forecast' })).toBeInViewport()
+})

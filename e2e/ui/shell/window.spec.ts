@@ -2,6 +2,8 @@ import { execFile } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
+import { Client } from '@modelcontextprotocol/client'
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import type { Page } from '@playwright/test'
 import { expect, type LoupeApp, test } from '../fixtures.ts'
 import { addConnection } from '../screens/connections.ts'
@@ -106,6 +108,35 @@ test('copies links to a record and a page, and opens them from the palette @elec
   }
   await saveScreenshot(page, 'link-refused')
   await page.getByRole('button', { name: 'Dismiss' }).click()
+})
+
+test('lets an assistant create a topic once it is allowed, and undoes that on the Activity page', async ({
+  loupe,
+}) => {
+  const { page } = loupe
+  await waitForLocalCluster(page)
+  await goTo(page, 'Settings')
+  const configuration = await page.getByLabel('MCP configuration', { exact: true }).innerText()
+  const assistant = new Client({ name: 'test', version: '1' })
+  await assistant.connect(new StdioClientTransport(JSON.parse(configuration).mcpServers.loupe))
+  const createDrafts = () =>
+    assistant.callTool({ name: 'create_topic', arguments: { connection: 'Local cluster', topic: 'drafts' } })
+  try {
+    expect((await createDrafts()).isError).toBe(true)
+    const change = page
+      .getByRole('radiogroup', { name: 'Access of assistants to Local cluster' })
+      .getByRole('radio', { name: 'Change' })
+    await change.click()
+    await expect(change).toBeChecked() // it shows the stored setting
+    expect((await createDrafts()).isError).toBeUndefined()
+  } finally {
+    await assistant.close()
+  }
+  await page.keyboard.press('ControlOrMeta+j')
+  const row = page.getByRole('row').filter({ hasText: 'Create topic' })
+  await expect(row).toContainText('Local cluster')
+  await row.getByRole('button', { name: 'Undo' }).click()
+  await expect(row).toContainText('Undone')
 })
 
 test('offers to reload after an uncaught error of the page', async ({ loupe: { page } }) => {
