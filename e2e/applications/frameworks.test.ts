@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { RunningCluster } from '#broker/package-types'
 import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
@@ -14,19 +14,20 @@ import { APPLICATIONS } from '../interop/frameworks/applications.ts'
 import { fetchAndBuild, findUnavailableReason, type ToolchainName } from '../interop/toolchains.ts'
 
 const timeoutMs = Math.min(scaleTimeout(90_000), 180_000)
-vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 10 * timeoutMs })
+vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 10 * timeoutMs, maxConcurrency: 3 })
 
 const BATCH_SIZE = 30
 const builds = new Map<ToolchainName, Promise<void>>()
 
-describe.each(APPLICATIONS)(
+// An application waits most of the time, so several run at the same time, each on its own cluster.
+describe.concurrent.each(APPLICATIONS)(
   '$name',
   ({ toolchain, command, group = 'billing', findings = [], unnamedClients }) => {
     const reason = findUnavailableReason(toolchain)
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-framework-'))
     afterAll(() => fs.rmSync(folder, { recursive: true, force: true }))
 
-    describe('is an application', skipUnless(reason === null, reason ?? ''), () => {
+    describe('is an application', { ...skipUnless(reason === null, reason ?? ''), concurrent: false }, () => {
       const commands = new CommandRunner(path.join(folder, 'log'))
       const rule = { from: ['orders'], to: ['invoices'], match: 'id', group }
       let cluster: RunningCluster
@@ -81,7 +82,7 @@ describe.each(APPLICATIONS)(
         expect(await cluster.audit(rule)).toMatchObject({ verdict: 'accounted-for' })
       })
 
-      it('that counts as one, and has no undeserved finding', async () => {
+      it('that counts as one, and has no undeserved finding', async ({ expect }) => {
         // Slow traffic makes every framework commit single records.
         for (let count = 0; count < BATCH_SIZE; count += 1) await order(['plain']).then(() => sleep(150))
         await cluster.waitUntilCaughtUp(group, { timeoutMs })
@@ -101,7 +102,7 @@ describe.each(APPLICATIONS)(
         expect(await cluster.audit(rule)).toMatchObject({ verdict: 'accounted-for' })
       })
 
-      it('that loses nothing when an answer is lost', async () => {
+      it('that loses nothing when an answer is lost', async ({ onTestFinished }) => {
         const feeding = new AbortController()
         const fed = (async () => {
           while (!feeding.signal.aborted) await order(['plain']).then(() => sleep(200))
