@@ -5,8 +5,7 @@ import type { TestProjectInlineConfiguration } from 'vitest/config'
 import { root } from '../steps.ts'
 import { listTestFiles } from './test-tiers.ts'
 
-/** The round trips and the repairs go through the code of the Produce panel. */
-const IMPORTS_UI = /^renderer[/]|^e2e[/]writes[/].*(round-trips|repaired-tables)[.]/
+const IMPORTS_UI = /^renderer[/]/
 
 /** It measures the memory of its thread. */
 const MEMORY_TEST = 'broker/server/node/fetch-memory.test.ts'

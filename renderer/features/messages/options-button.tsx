@@ -9,8 +9,9 @@ import { SelectField } from '../../ui/fields/select-field.tsx'
 import { Switch } from '../../ui/fields/text-field.tsx'
 import { PopoverButton } from '../../ui/popover-button.tsx'
 import { DecoderDialog } from './decoder-dialog.tsx'
-import { listFormatOptions, type TopicFormats } from './payload-formats.ts'
+import { listFormatOptions } from './payload-formats.ts'
 import { SchemaFilesDialog, type SchemaKind } from './schema-files-dialog.tsx'
+import type { TopicFormats } from './use-topic-formats.ts'
 
 const OPTION_NAMES = ['order', 'partitions', 'hasUncommitted', 'keyPartitioner'] as const
 type Options = Pick<MessagesView, (typeof OPTION_NAMES)[number]>

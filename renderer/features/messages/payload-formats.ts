@@ -1,16 +1,11 @@
-/** The formats that the user selects to decode keys and values. The selection is saved per topic. */
-import { useCallback, useState } from 'react'
+/** The formats that the user selects to decode keys and values. */
 import {
   type DecodedFormat,
   FORMATS,
   FormatName,
-  getFormatsStorageKey,
   type PayloadFormat,
   type PayloadFormats,
 } from '#contract/types/payload-formats'
-import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { readTopicFormats } from '../../domain/records/topic-formats.ts'
-import { writeStored } from '../../lib/local-store.ts'
 
 /** Returns true for the formats of windowed keys. They wrap a key, which can have a schema. */
 export function isWindowFormat(format: PayloadFormat | undefined): boolean {
@@ -32,25 +27,6 @@ export function formatLabel(format: PayloadFormat | DecodedFormat): string {
   if ('avroFiles' in format)
     return format.container === undefined ? `Avro, ${format.message}` : FORMATS['avro-container'].label
   return 'files' in format ? `Protobuf, ${format.message}` : format.name
-}
-
-export interface TopicFormats {
-  readonly formats: PayloadFormats
-  readonly setFormats: (formats: PayloadFormats) => void
-}
-
-export function useTopicFormats(topic: string): TopicFormats {
-  const connectionId = useConnectionId()
-  const storageKey = getFormatsStorageKey(connectionId, topic)
-  const [formats, setState] = useState(() => readTopicFormats(connectionId, topic))
-  const setFormats = useCallback(
-    (next: PayloadFormats) => {
-      setState(next)
-      writeStored(storageKey, hasExplicitFormat(next) ? next : undefined)
-    },
-    [storageKey],
-  )
-  return { formats, setFormats }
 }
 
 /** Returns true if the key or value format is not `auto`. */

@@ -11,7 +11,7 @@ import { ARRANGEMENT_STATE } from '../../../domain/records/messages-state.ts'
 import { useOpenViewName, useViews } from '../../../domain/views/use-views.ts'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
-import { type TopicFormats, useTopicFormats } from '../payload-formats.ts'
+import { type TopicFormats, useTopicFormats } from '../use-topic-formats.ts'
 
 const StoredLayout = RecordLayout.extend({ version: z.literal(1) })
 const parseSort = (stored: unknown) => RecordSort.safeParse(stored).data ?? null
