@@ -82,28 +82,27 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   electron: {
     electronFiles: ui(
       'records/copy',
-      'shell/manual',
-      'records/messages',
+
       'administration/metrics',
-      'administration/offset-reset',
+
       'shell/restored-state',
       'administration/security',
       'records/sql',
-      'pipelines/streaming-sql',
     ),
     guards: ['electron/window/', 'electron/host/', 'electron/platform/electron/', 'renderer/bridge/'],
   },
   themes: {
-    files: ui('forms/dialogs'),
-    fullFiles: ui('screens/screens', 'screens/company', 'records/record-views'),
+    files: ui('screens/all-views'),
+    fullFiles: ui('records/record-views'),
     guards: ['renderer/styles/', 'renderer/ui/'],
   },
   java: {
     files: [
       ...beside(`${CONNECT}/java/java-plugins`, `${CONNECT}/java/java-worker`),
       ...e2e('pipelines/run-the-original'),
+      ...ui('pipelines/java-plugins'),
     ],
-    fullFiles: ui('pipelines/connect'),
+
     guards: [
       `${CONNECT}/java/`,
       `${CONNECT}/system/java/`,
@@ -121,20 +120,12 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
         'writes/edited-exports',
       ),
       ...beside('broker/ecosystem/registry/formats/json/large-json-schemas'),
+      ...ui('records/payload-formats'),
     ],
-    fullFiles: ui('records/schema-payloads'),
     guards: [
       'broker/ecosystem/registry/',
-      'broker/client/registry/registry-types.ts',
-      'broker/client/registry/schema-guid.ts',
       'broker/client/registry/',
-      'broker/data/',
-      'broker/protocol/schema-frame.ts',
-      'electron/engines/mask/column-masker.ts',
-      'electron/engines/cluster/view/glue-client.ts',
-      'electron/logic/records/line-bytes.ts',
-      'electron/store/topic-formats.ts',
-      'electron/logic/records/value-lines.ts',
+      'broker/data/serde/',
       ...engines('decode', 'write', 'copy/files'),
     ],
   },
@@ -150,7 +141,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: e2e('connections/older-kafka'),
     guards: [
       'broker/client/',
-      'electron/logic/audit/',
+
       'electron/engines/change/write-offsets.ts',
       ...services('brokers', 'health'),
       ...engines('cluster/view', 'cluster/offsets'),
@@ -162,10 +153,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   access: {
     files: ui('administration/my-access'),
-    fullFiles: [
-      ...e2e('connections/random-rights'),
-      ...ui('administration/connections', 'administration/security'),
-    ],
+    fullFiles: [...e2e('connections/random-rights'), ...ui('administration/security')],
     guards: [
       ...services('access', 'connections'),
       ...engines('cluster/rights'),
@@ -175,7 +163,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   compose: {
     files: beside('electron/engines/project/compose-file'),
-    guards: [...engines('project')],
+    guards: engines('project'),
   },
   storage: {
     files: [
@@ -244,7 +232,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
         'broker/ecosystem/streams/runner/streams-runner',
       ),
       ...e2e('pipelines/streams-kills'),
-      ...ui('pipelines/remote-engines', 'pipelines/stream-debug', 'pipelines/stream-notices'),
+      ...ui('pipelines/stream-debug'),
     ],
     guards: [
       'broker/ecosystem/ksql/',
@@ -281,11 +269,9 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...beside('electron/services/local-cluster/cluster-host'),
       ...ui(
         'local-clusters/bad-input',
-        'local-clusters/cluster-changes',
+
         'local-clusters/failure-lab',
         'local-clusters/faults',
-        'local-clusters/killed-broker',
-        'administration/outage',
       ),
     ],
     fullFiles: e2e('projects/project-weeks'),
@@ -300,8 +286,9 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: [
       ...e2e('applications/client-mistakes', 'applications/survival', 'applications/survival-proof'),
       ...beside('electron/services/audit/audit', 'electron/services/audit/audit-sums'),
+      ...ui('local-clusters/lost-records'),
     ],
-    fullFiles: ui('local-clusters/clients'),
+
     guards: [
       'broker/model/applications/',
       'electron/cli/commands/survive.ts',
@@ -326,16 +313,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   'write-judges': {
     files: e2e('writes/write-judges'),
-    guards: [
-      'broker/data/serde/model/',
-      'electron/engines/mask/column-masker.ts',
-      'electron/engines/cluster/view/glue-client.ts',
-      'electron/logic/records/line-bytes.ts',
-      'electron/store/topic-formats.ts',
-      'electron/logic/records/value-lines.ts',
-      ...services('producing'),
-      ...engines('decode', 'write'),
-    ],
+    guards: ['broker/data/serde/model/', ...services('producing'), ...engines('decode', 'write')],
   },
   'other-servers': {
     files: e2e('connections/other-servers'),
@@ -349,14 +327,10 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   health: {
     files: [
-      ...ui('records/data-flow'),
+      ...ui('records/data-flow', 'administration/rare-problems'),
       ...e2e('health/verdicts', 'health/consumer-habits', 'health/last-night'),
     ],
-    fullFiles: [
-      ...ui('administration/health'),
-      ...e2e('health/on-call'),
-      'electron/services/history/verdict/simulation.test.ts',
-    ],
+    fullFiles: [...e2e('health/on-call'), 'electron/services/history/verdict/simulation.test.ts'],
     guards: [
       'electron/logic/health/',
       ...services('flow', 'health', 'history', 'metrics', 'offsets'),
@@ -366,27 +340,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   'full-reads': {
     files: ui('records/full-read'),
     fullFiles: e2e('reads/full-read'),
-    guards: [
-      'contract/figure.ts',
-      'renderer/ui/csv-export.ts',
-      'electron/engines/read/histogram-samples.ts',
-      'electron/engines/read/histogram.ts',
-      'electron/engines/cluster/offsets/count-records.ts',
-      'electron/engines/decode/sandbox.ts',
-      ...engines('read/rows', 'read/scan', 'read/likely', 'read/prefilter', 'read'),
-      ...services('messages'),
-    ],
-  },
-  answers: {
-    fullFiles: e2e('reads/answers'),
-    guards: [
-      'broker/data/paths/',
-      'broker/data/masking/',
-      'electron/logic/filter/',
-      'electron/cli/mcp/record-tools.ts',
-      ...engines('sql'),
-      ...services('sql'),
-    ],
+    guards: ['contract/figure.ts', 'renderer/ui/csv-export.ts', ...engines('read'), ...services('messages')],
   },
   plans: {
     files: [
@@ -414,7 +368,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
     fullFiles: e2e('copies/exact-copy', 'copies/masked-tables'),
     guards: [
-      ...engines('copy'),
+      ...engines('copy', 'mask'),
       ...services('copy', 'producing'),
       'electron/cli/commands/produce.ts',
       ...features('copy'),
