@@ -6,7 +6,7 @@ import { createClient } from '#contract/client'
 import type { LocalClusterStatus } from '#contract/kafka/local-cluster'
 import { connectToHost } from '../../../electron/host/web-socket-transport.ts'
 import type { LoupeApp } from '../fixtures.ts'
-import { goToRoute } from '../screens/shell.ts'
+import { clickAll, closeOtherTabs, goToRoute } from '../screens/shell.ts'
 import { installPolls } from './polls.ts'
 import { RpcProxy } from './rpc-proxy.ts'
 import { StockClient } from './stock-client.ts'
@@ -77,8 +77,7 @@ export async function withBench(app: LoupeApp, use: (bench: Bench) => Promise<vo
   await use(bench)
   // A notice would stay on the screen during the next form.
   await page.getByRole('button', { name: 'Dismiss' }).evaluateAll(clickAll)
-  // The tabs that are not in front keep their pages.
-  await page.locator('.page-tab:not(.page-tab--active) > .page-tab-close').evaluateAll(clickAll)
+  await closeOtherTabs(page)
 }
 
 async function openBench(app: LoupeApp): Promise<Bench> {
@@ -100,8 +99,4 @@ async function openBench(app: LoupeApp): Promise<Bench> {
   await page.evaluate(() => document.documentElement.style.setProperty('opacity', '0'))
   page.setDefaultTimeout(STEP_TIMEOUT_MS)
   return bench
-}
-
-function clickAll(buttons: readonly HTMLElement[]): void {
-  for (const button of buttons) button.click()
 }

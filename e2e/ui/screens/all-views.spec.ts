@@ -41,7 +41,7 @@ import {
   OTHER_DIALOGS,
 } from './long-names.ts'
 import { readRegistryUrl, registerSchema } from './schema-registry.ts'
-import { openView, waitForLocalCluster } from './shell.ts'
+import { closeOtherTabs, openView, waitForLocalCluster } from './shell.ts'
 import { createConnector, mirrorToStandby, runSql } from './workloads.ts'
 
 test.use({ brokerCount: 3, hasDemo: true, sampleSeconds: 5 })
@@ -52,6 +52,7 @@ test.beforeEach(async ({ loupe }) => {
   test.setTimeout(scaleTimeout(180_000))
   if (!preparedApps.has(loupe)) await createResources(loupe)
   preparedApps.add(loupe)
+  await closeOtherTabs(loupe.page)
 })
 
 for (const screen of DAILY_SCREENS)
@@ -74,7 +75,7 @@ test('lays out the main dialogs in the small window', async ({ loupe: { page } }
 })
 
 // This test is the last one, because a second cluster and a mirror would slow down the others.
-test('shows a mirror, and each name of a new one whole', async ({ loupe: { page } }) => {
+test('shows a comparison and a mirror, and each name of a new mirror whole', async ({ loupe: { page } }) => {
   await showWindow(page, DEFAULT_WINDOW)
   await mirrorToStandby(page)
   for (const screen of MIRROR_SCREENS) await checkScreen(page, screen)

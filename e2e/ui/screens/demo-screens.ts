@@ -54,7 +54,6 @@ export const RARE_SCREENS: readonly Screen[] = [
   ['/c/local/groups/click-analytics', 'clicks', ALREADY_SEEN],
   ['/c/local/brokers/1', 'Broker 1', ALREADY_SEEN],
   ['/c/local/my-access', 'This cluster allows everything'],
-  ['/c/local/configuration', 'No files are open', { Compare: 'Choose a source' }],
   ['/c/local/copy/new', 'Choose the source topic'],
   [`/c/local/connect/${CONNECTOR}`, 'Running'],
   ['/c/local/new-connector', 'Postgre'],
@@ -67,7 +66,9 @@ export const RARE_SCREENS: readonly Screen[] = [
   ['/manual/guides.health', 'check_health'],
 ]
 
+/** These pages need a second cluster. */
 export const MIRROR_SCREENS: readonly Screen[] = [
+  ['/c/local/configuration', 'No files are open', { Compare: 'Choose a source' }],
   ['/c/local/mirrors/local-cluster-to-standby-source', 'Group offsets'],
   ['/c/local/new-mirror', 'Checks'],
 ]

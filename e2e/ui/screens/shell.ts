@@ -47,6 +47,16 @@ export async function goToRoute(page: Page, route: string): Promise<void> {
   }, route)
 }
 
+/** The tabs that are not in front keep their pages, and fill the tab strip. */
+export function closeOtherTabs(page: Page): Promise<void> {
+  return page.locator('.page-tab:not(.page-tab--active) > .page-tab-close').evaluateAll(clickAll)
+}
+
+/** Runs in the page. */
+export function clickAll(buttons: readonly HTMLElement[]): void {
+  for (const button of buttons) button.click()
+}
+
 /** Opens a view of the current page, whether it is a tab or under "More". */
 export async function openView(page: Page, name: string): Promise<void> {
   const tabs = page.locator('.page-tabs')
