@@ -1,5 +1,4 @@
 /** Edits and applies configuration files, makes a local copy, promotes a difference, and manages a role. */
-
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
@@ -8,7 +7,6 @@ import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
-import { findNotice } from '../screens/notices.ts'
 import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
@@ -79,7 +77,7 @@ test('opens a folder, checks and completes a file, and applies its plan', async 
     '\n---\n{apiVersion: v1, kind: Secret, metadata: {name: billing}, stringData: {password: rotated}}',
   )
   await click(page, 'Plan')
-  await expect(findNotice(page, 'refused')).toContainText('billing')
+  await expect(page.getByText(/Loupe cannot compare them/)).toBeVisible()
   await saveScreenshotVariants(page, 'configuration-password')
   await click(page, 'Set the passwords of the Secrets')
   await expect(page.getByRole('group', { name: 'Differences' })).toContainText('Change password')

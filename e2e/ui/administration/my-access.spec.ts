@@ -1,5 +1,4 @@
 /** A developer with the rights of one team opens a shared cluster, asks for more, and disconnects. */
-
 import type { KafkaClient } from '#broker/client'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { openBackend } from '../../../electron/cli/connection/backend.ts'
@@ -13,7 +12,6 @@ import {
 } from '../../../electron/testing/rights/shared-cluster.ts'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
-import { findNotice } from '../screens/notices.ts'
 import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
@@ -46,7 +44,7 @@ test('marks counts and lag as lower bounds', async ({ loupe: { page, dataDirecto
   await expect(page.getByText(/at least 2/).first()).toBeVisible()
   await saveScreenshot(page, 'limited-topics')
   await goTo(page, 'Consumer groups')
-  await expect(findNotice(page, 'hidden')).toHaveCount(1)
+  await expect(page.getByText(/You see only the topics/)).toHaveCount(1)
   await expect(page.getByRole('row', { name: /team\.reports/ }).locator('[data-csv-note] > .lag')).toHaveText(
     '3',
   )

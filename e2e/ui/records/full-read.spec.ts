@@ -9,7 +9,6 @@ import { commandScript } from '../../../electron/testing/command-script.ts'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
-import { findNotice } from '../screens/notices.ts'
 import { readRegistryUrl, registerSchema } from '../screens/schema-registry.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
@@ -156,7 +155,8 @@ test('finds the late records of a time range', async ({ loupe: { page } }) => {
   await page.keyboard.press('/')
   await page.keyboard.type('hour > 2 h ago')
   await page.keyboard.press('Enter')
-  await expect(findNotice(page, 'unreadable-time')).toContainText('partition 0')
+  await expect(page.getByText('not in a form of time that Loupe knows')).toBeVisible()
+  await expect(page.getByText('the result is incomplete')).toBeVisible()
   await saveScreenshotVariants(page, 'unreadable-time')
 })
 

@@ -99,7 +99,7 @@ test('leaves out a dead letter whose key has a newer record', async ({ loupe: { 
   await saveScreenshotVariants(page, 'dead-letters-outdated')
   await page.getByRole('button', { name: 'Send back 1…' }).click()
   const dialog = page.getByRole('dialog')
-  await expect(findNotice(dialog, 'hint').filter({ hasText: '1 letter' })).toContainText(topic)
+  await expect(findNotice(dialog, 'risk').filter({ hasText: '1 letter' })).toContainText(topic)
   await saveScreenshotVariants(page, 'send-back-outdated')
   await expectAccessible(page)
   const choice = dialog.getByRole('checkbox', { name: 'Also send the 1 outdated record' })
