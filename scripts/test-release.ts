@@ -58,8 +58,8 @@ function listJobs(suites: readonly ReleaseSuite[]): Job[] {
     const filesOf = (part: keyof ReleaseSuite) =>
       listTestFiles(kind).filter((file) => collect(part).includes(file))
     return [
-      ...listToolJobs(kind, filesOf('files'), { label: 'release' }),
-      ...listToolJobs(kind, filesOf('fullFiles'), { label: 'full', isFullRun: true }),
+      ...listToolJobs(kind, filesOf('files'), { label: 'release', isFullRun: true }),
+      ...listToolJobs(kind, filesOf('fullFiles'), { label: 'full', isFullRun: true, isAlsoInGate: true }),
     ]
   })
   return [...fileJobs, ...listToolJobs('electron', collect('electronFiles'), { label: 'release' })]

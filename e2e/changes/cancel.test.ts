@@ -21,7 +21,6 @@ const CANCELLED = new AppError('cancelled', 'The call was cancelled.')
 /** A request that was wrongly kept reaches the server within this time after the freeze. */
 const QUIET_MS = 300
 
-/** The tests run at the same time, so each has its own connection, topics and subjects. */
 const resources = new AsyncDisposableStack()
 let cluster: RunningCluster
 let source: RunningCluster
@@ -109,7 +108,7 @@ const countRecords = async (topic: string) => Number((await admin.fetchTopicOffs
 const countPartitions = async (topic: string) => (await admin.fetchTopicOffsets(topic)).length
 const addPartition = (topic: string) => ({ type: 'addPartitions', topic, partitionCount: 2 }) as const
 
-it.concurrent('starts no mutation whose call is already cancelled', async () => {
+it('starts no mutation whose call is already cancelled', async () => {
   for (const [area, methods] of Object.entries(contract))
     for (const [name, { kind }] of Object.entries(methods)) {
       if (kind !== 'mutation') continue
@@ -118,21 +117,21 @@ it.concurrent('starts no mutation whose call is already cancelled', async () => 
     }
 })
 
-it.concurrent('sends no change that has waited for a frozen broker', async () => {
+it('sends no change that has waited for a frozen broker', async () => {
   await app.createTopic('frozen')
   const { cancel, apply } = await connect('frozen', (api) => api === 'Metadata')
   expect(await cancel(apply(addPartition('frozen')))).toBe(CANCELLED)
   expect(await countPartitions('frozen')).toBe(1)
 })
 
-it.concurrent('registers no schema that has waited for a silent registry', async () => {
+it('registers no schema that has waited for a silent registry', async () => {
   const { cancel, apply } = await connect('silent', (api) => api.startsWith('GET '))
   const schema = { type: 'AVRO' as const, text: '"string"', references: [] }
   expect(await cancel(apply({ type: 'registerSchema', subject: 'silent', schema }))).toBe(CANCELLED)
   expect(await (await fetch(`${cluster.schemaRegistry}/subjects`)).json()).not.toContain('silent')
 })
 
-it.concurrent.each([
+it.each([
   { thawsAtOnce: true, state: 'done' },
   { thawsAtOnce: false, state: 'unknown' },
 ])(
@@ -149,7 +148,7 @@ it.concurrent.each([
   },
 )
 
-it.concurrent.each([
+it.each([
   { api: 'OffsetFetch', answer: CANCELLED, offset: '2' },
   { api: 'OffsetCommit', answer: [{ state: 'done' }], offset: '0' },
 ])('tells the truth about a reset whose group waits at $api', async ({ api: groupId, answer, offset }) => {
@@ -192,7 +191,7 @@ function produce(connectionId: ConnectionId, topic: string) {
   return (context: CallContext) => app.services.producing.send(input, context)
 }
 
-it.concurrent.each(RECORD_CASES)('tells the truth about a record that waits for its $name', async (each) => {
+it.each(RECORD_CASES)('tells the truth about a record that waits for its $name', async (each) => {
   const topic = `record-${each.name}`
   await app.createTopic(topic)
   const { connectionId, cancel } = await connect(topic, each.freezesAt)
@@ -203,13 +202,13 @@ it.concurrent.each(RECORD_CASES)('tells the truth about a record that waits for 
   expect(await countRecords(topic)).toBe(each.writtenCount + 1)
 })
 
-it.concurrent('says that a record without an acknowledgement may be written', async () => {
+it('says that a record without an acknowledgement may be written', async () => {
   await app.createTopic('unanswered')
   const { connectionId, cancel } = await connect('unanswered', (api) => api === 'Produce')
   expect(await cancel(produce(connectionId, 'unanswered'))).toMatchObject({ code: 'outcome-unknown' })
 })
 
-it.concurrent.each(RECORD_CASES)(
+it.each(RECORD_CASES)(
   'counts the dead letters that were sent while one waits for its $name',
   async (each) => {
     const [targetTopic, topic] = [`letters-${each.name}`, `letters-${each.name}.dlq`]
@@ -238,7 +237,7 @@ it.concurrent.each(RECORD_CASES)(
   },
 )
 
-it.concurrent('sends no change that has waited for its connection', async () => {
+it('sends no change that has waited for its connection', async () => {
   await app.createTopic('opening')
   const { cancel, apply } = await connect(
     'opening',
@@ -248,7 +247,7 @@ it.concurrent('sends no change that has waited for its connection', async () => 
   expect(await countPartitions('opening')).toBe(1)
 })
 
-it.concurrent.each([
+it.each([
   ...RECORD_CASES,
   { name: 'silence', freezesAt: (api: string) => api === 'Produce', thawsAtOnce: false, writtenCount: null },
 ])('tells the truth about a batch that waits for its $name', async (each) => {
@@ -279,7 +278,7 @@ it.concurrent.each([
   expect(await countRecords(topic)).toBe(2 * each.writtenCount)
 })
 
-it.concurrent('does not commit a skip that was cancelled after its copy, and copies only once at the next attempt', async () => {
+it('does not commit a skip that was cancelled after its copy, and copies only once at the next attempt', async () => {
   const [topic, groupId, deadLetterTopic] = ['skipped', 'skipping', 'skipped.dlq']
   await Promise.all([app.fillTopic(topic, ['a', 'b']), app.createTopic(deadLetterTopic)])
   await app.client.admin.alterGroupOffsets(groupId, [{ topic, partition: 0, offset: 0 }])
@@ -305,7 +304,7 @@ it.concurrent('does not commit a skip that was cancelled after its copy, and cop
   expect([await readOffset(), await countRecords(deadLetterTopic)]).toEqual(['1', 1])
 })
 
-it.concurrent.each([
+it.each([
   {
     subject: 'mode',
     request: 'PUT /mode/',
@@ -345,7 +344,7 @@ it.concurrent.each([
   expect(versions.ok ? await versions.json() : null).toEqual(each.versions)
 })
 
-it.concurrent('deletes the first connector of a mirror that was cancelled before the second', async () => {
+it('deletes the first connector of a mirror that was cancelled before the second', async () => {
   const { connectionId, cancel } = await connect(
     'mirror',
     (api, earlier) => earlier.includes('POST /connectors') && api.includes('half-checkpoint'),
@@ -372,14 +371,14 @@ it.concurrent('deletes the first connector of a mirror that was cancelled before
   expect(await (await fetch(`${cluster.connect}/connectors`)).text()).not.toContain('half')
 })
 
-it.concurrent('says that a connector without an answer may be saved', async () => {
+it('says that a connector without an answer may be saved', async () => {
   const { cancel, apply } = await connect('connector', (api) => api === 'POST /connectors')
   const config = { 'connector.class': 'FileStreamSink', topics: 'none' }
   const save = apply({ type: 'saveConnector', connector: 'unanswered', config, createAs: 'STOPPED' })
   expect(await cancel(save)).toMatchObject([{ state: 'unknown' }])
 })
 
-it.concurrent('writes none of the queued records of a run that was stopped', async () => {
+it('writes none of the queued records of a run that was stopped', async () => {
   await app.createTopic('many')
   const { connectionId, cancel } = await connect('many', (api) => api === 'Produce')
   const { producing, jobs } = app.services

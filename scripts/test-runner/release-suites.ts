@@ -5,7 +5,7 @@
 import type { Import } from '../checks/import-graph.ts'
 
 export interface ReleaseSuite {
-  /** These files run only in this tier. */
+  /** These files run only in this tier, with `IS_FULL_RUN`. */
   readonly files?: readonly string[]
   /** The gate runs a part of each of these files, and this tier all of it (`IS_FULL_RUN`). */
   readonly fullFiles?: readonly string[]
@@ -47,7 +47,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   installs: {
-    files: ['e2e/install/packaged/release.spec.ts'],
+    files: ['e2e/install/packaged/release.spec.ts', 'e2e/install/packaged/workers.spec.ts'],
     fullFiles: e2e('install/install'),
     guards: [
       ...BUILD,
@@ -57,6 +57,8 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       'scripts/package.ts',
       'electron/platform/electron/',
       'docs/guides/test-with-loupe.md',
+      'broker/system/threads/',
+      'electron/runtime/app-workers.ts',
     ],
   },
   'linux-desktop': {
@@ -70,7 +72,10 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   kits: {
-    files: e2e('command/commands', 'install/test-kits', 'applications/long-lived-clients'),
+    files: [
+      ...e2e('command/commands', 'install/test-kits', 'applications/long-lived-clients'),
+      ...beside('electron/control/test-control'),
+    ],
     guards: [
       'kits/',
       'electron/control/',
@@ -82,6 +87,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   electron: {
     electronFiles: ui(
       'records/copy',
+      'shell/window',
 
       'administration/metrics',
 
@@ -121,6 +127,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ),
       ...beside('broker/ecosystem/registry/formats/json/large-json-schemas'),
       ...ui('records/payload-formats'),
+      ...ui('records/schema-payloads'),
     ],
     guards: [
       'broker/ecosystem/registry/',
@@ -152,8 +159,8 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     guards: ['broker/client/connection/', 'broker/system/ports/', 'broker/security/', ...server('net')],
   },
   access: {
-    files: ui('administration/my-access'),
-    fullFiles: [...e2e('connections/random-rights'), ...ui('administration/security')],
+    files: [...ui('administration/my-access'), ...e2e('connections/random-rights')],
+    fullFiles: ui('administration/security'),
     guards: [
       ...services('access', 'connections'),
       ...engines('cluster/rights'),
@@ -162,7 +169,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   compose: {
-    files: beside('electron/engines/project/compose-file'),
+    files: [...beside('electron/engines/project/compose-file'), ...e2e('projects/compose-on-kafka')],
     guards: engines('project'),
   },
   storage: {
@@ -186,8 +193,13 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
         `${CONNECT}/connectors/database-problems`,
       ),
       ...e2e('pipelines/connect-kills'),
+      ...e2e(
+        'pipelines/connect-on-java',
+        'writes/repaired-pipelines',
+        'pipelines/new-connectors',
+        'pipelines/connect',
+      ),
     ],
-    fullFiles: e2e('pipelines/connect-on-java', 'writes/repaired-pipelines'),
     guards: [
       'electron/services/recovery/check-letters.ts',
       'electron/engines/write/keys/stored-keys.ts',
@@ -197,6 +209,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       'e2e/interop/connect/pipelines/',
       `${CONNECT}/tasks/`,
       ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),
+      ...services('connect'),
     ],
   },
   'sql-pipelines': {
@@ -233,6 +246,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ),
       ...e2e('pipelines/streams-kills'),
       ...ui('pipelines/stream-debug'),
+      ...e2e('pipelines/ksql-cases'),
     ],
     guards: [
       'broker/ecosystem/ksql/',
@@ -240,10 +254,11 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...services('ksql', 'stream-debug'),
       ...engines('cluster/streaming'),
       ...features('sql/debug', 'sql/streaming'),
+      'scripts/ksql-cases',
     ],
   },
   'rest-proxy': {
-    files: e2e('pipelines/rest-proxy-fuzzing'),
+    files: [...e2e('pipelines/rest-proxy-fuzzing'), ...beside('broker/ecosystem/rest-proxy/rest-proxy')],
     guards: ['broker/ecosystem/rest-proxy/', 'broker/system/http/'],
   },
   brokers: {
@@ -273,8 +288,8 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
         'local-clusters/failure-lab',
         'local-clusters/faults',
       ),
+      ...e2e('projects/project-weeks', 'projects/project-clusters'),
     ],
-    fullFiles: e2e('projects/project-weeks'),
     guards: [
       'electron/standalone/',
       'renderer/domain/connection/',
@@ -316,8 +331,11 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     guards: ['broker/data/serde/model/', ...services('producing'), ...engines('decode', 'write')],
   },
   'other-servers': {
-    files: e2e('connections/other-servers'),
-    fullFiles: e2e('connections/managed-services'),
+    files: [
+      ...e2e('connections/other-servers'),
+      ...e2e('connections/managed-services'),
+      ...ui('administration/apache-kafka'),
+    ],
     guards: [
       'broker/client/',
       'e2e/interop/go/kfake/',
@@ -329,6 +347,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: [
       ...ui('records/data-flow', 'administration/rare-problems'),
       ...e2e('health/verdicts', 'health/consumer-habits', 'health/last-night'),
+      ...e2e('reads/flow'),
     ],
     fullFiles: [...e2e('health/on-call'), 'electron/services/history/verdict/simulation.test.ts'],
     guards: [
@@ -347,8 +366,8 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...e2e('changes/configuration'),
       ...beside('electron/cli/config-commands'),
       ...ui('administration/configuration', 'administration/outcomes', 'administration/staged-changes'),
+      ...e2e('changes/generated-plans', 'changes/outcomes', 'changes/cancel'),
     ],
-    fullFiles: e2e('changes/generated-plans', 'changes/outcomes'),
     guards: [
       'electron/cli/commands/config-files.ts',
       'electron/engines/cluster/view/sent-request.ts',
@@ -365,6 +384,8 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: [
       ...e2e('writes/app-round-trips', 'copies/outages', 'copies/unattended-work'),
       ...ui('records/reproduce'),
+      ...e2e('copies/interrupted-copies'),
+      ...ui('records/copy'),
     ],
     fullFiles: e2e('copies/exact-copy', 'copies/masked-tables'),
     guards: [
@@ -377,6 +398,84 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   'long-reads': {
     fullFiles: e2e('reads/kept-batches'),
     guards: [...engines('cluster/fetching'), 'broker/client/records/'],
+  },
+  faults: {
+    files: [
+      ...e2e(
+        'protocol/chaos',
+        'protocol/simulation',
+        'protocol/restored-clients',
+        'protocol/releases',
+        'changes/offset-failover',
+      ),
+      ...beside('broker/server/replication/directory-failure'),
+    ],
+    guards: ['broker/server/', 'broker/client/', 'broker/protocol/'],
+  },
+  'remote-clusters': {
+    files: [
+      ...e2e('connections/request-counts', 'connections/remote-traffic', 'reads/read-budgets'),
+      'electron/engines/cluster/view/sick-cluster.test.ts',
+    ],
+    guards: ['broker/client/', ...engines('cluster', 'config-files')],
+  },
+  scans: {
+    files: [
+      ...e2e('reads/message-browser', 'reads/live-list', 'reads/changing-logs'),
+      ...ui('records/links', 'records/several-topics'),
+      'electron/engines/read/likely/likely-places.test.ts',
+    ],
+    guards: [
+      'renderer/domain/links/',
+      ...engines('read'),
+      ...services('messages'),
+      ...features('messages/scan'),
+    ],
+  },
+  scripts: {
+    files: [...e2e('command/kcat-scripts'), ...beside('electron/cli/terminal/stop-deadline')],
+    guards: [
+      'electron/cli/records/',
+      'electron/cli/terminal/',
+      'electron/cli/commands/consume.ts',
+      'electron/cli/commands/produce.ts',
+    ],
+  },
+  repairs: {
+    files: e2e('writes/repaired-tables'),
+    guards: [...engines('write/keys'), ...services('recovery')],
+  },
+  'plain-duckdb': {
+    files: beside('electron/engines/sql/plain-duckdb'),
+    guards: engines('sql/statements'),
+  },
+  forms: {
+    files: ui(
+      'forms/forms-access',
+      'forms/forms-administration',
+      'forms/forms-cluster',
+      'forms/forms-copies',
+      'forms/forms-pipelines',
+    ),
+    guards: [
+      'renderer/bridge/actions/',
+      'renderer/ui/actions/',
+      'renderer/ui/fields/',
+      ...features(
+        'acls',
+        'brokers',
+        'changes',
+        'configuration',
+        'connect',
+        'connections',
+        'copy',
+        'local-cluster',
+        'metrics',
+        'schemas',
+        'settings',
+        'sql',
+      ),
+    ],
   },
   demo: {
     files: [...e2e('projects/demo-services', 'command/tutorial'), ...ui('shell/welcome')],

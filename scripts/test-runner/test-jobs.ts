@@ -74,6 +74,8 @@ export interface FileJobOptions {
   readonly env: Environment
   /** Also runs the part of each file that the gate leaves out. */
   readonly isFullRun?: boolean
+  /** True if the gate runs a part of the files, so that their full run has a time of its own. */
+  readonly isAlsoInGate?: boolean
   /** How many times longer than usual the files take in this run. */
   readonly timeFactor?: number
   /** Returns the command that repeats a failure of the file. */
@@ -84,12 +86,12 @@ export interface FileJobOptions {
 export function listFileJobs(
   kind: RunnerKind,
   files: readonly string[],
-  { label, env, isFullRun = false, timeFactor = 1, describeRepeat }: FileJobOptions,
+  { label, env, isFullRun = false, isAlsoInGate = false, timeFactor = 1, describeRepeat }: FileJobOptions,
 ): Job[] {
   const runner = RUNNERS[kind]
   // A file can run in two ways, and has a kept time for each.
   const toTimeName = (file: string) =>
-    `${file}${kind === 'electron' ? ' in Electron' : ''}${isFullRun ? ' in full' : ''}`
+    `${file}${kind === 'electron' ? ' in Electron' : ''}${isAlsoInGate ? ' in full' : ''}`
   const secondsOf = (file: string) => findKeptSeconds(toTimeName(file)) ?? runner.usualSeconds
   return packFiles(files, secondsOf, runner.batchSeconds).map((batch, index) => {
     const name = `${label} ${kind} ${index + 1}`

@@ -41,6 +41,7 @@ it('runs in the release tier what a file leaves out of the gate', () => {
   const shortenedFiles = imports
     .filter(({ to }) => to === 'broker/testing/full-run.ts' || to === 'e2e/ui/release-test.ts')
     .map(({ from }) => from)
+    .filter((file) => !suites.some((suite) => suite.files?.includes(file)))
   expect(suites.flatMap(({ fullFiles = [] }) => fullFiles).toSorted()).toEqual(
     [...new Set(shortenedFiles)].filter((file) => files.includes(file)).toSorted(),
   )

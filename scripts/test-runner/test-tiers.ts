@@ -38,8 +38,8 @@ export const FAST_FILES: Readonly<Record<string, readonly string[]>> = {
   'exact values': ['e2e/protocol/int64-fields.test.ts'],
 }
 
-/** The gate runs these files in Electron too: what Chromium cannot show, and one journey. */
-export const ELECTRON_FILES = ['e2e/ui/shell/main-tasks.spec.ts', 'e2e/ui/shell/window.spec.ts']
+/** The gate runs this journey in Electron too. */
+export const ELECTRON_FILES = ['e2e/ui/shell/main-tasks.spec.ts']
 
 const root = path.resolve(import.meta.dirname, '../..')
 

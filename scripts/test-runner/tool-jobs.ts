@@ -1,6 +1,6 @@
 /** Gives test files the programs that they need. */
 import type { Environment } from './run-job.ts'
-import { createSkippedJob, listFileJobs, type RunnerKind } from './test-jobs.ts'
+import { createSkippedJob, type FileJobOptions, listFileJobs, type RunnerKind } from './test-jobs.ts'
 import type { Job } from './test-queue.ts'
 import { findChromium, findElectronRuntime, findKcat } from './test-tools.ts'
 
@@ -8,7 +8,7 @@ import { findChromium, findElectronRuntime, findKcat } from './test-tools.ts'
 export function listToolJobs(
   kind: RunnerKind,
   files: readonly string[],
-  options: { readonly label: string; readonly isFullRun?: boolean },
+  options: Omit<FileJobOptions, 'env'>,
 ): Job[] {
   if (files.length === 0) return []
   const browser = findBrowser(kind)

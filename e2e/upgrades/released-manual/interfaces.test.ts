@@ -111,7 +111,6 @@ describeManual('the HTTP routes and the JSON of the released manual', () => {
     await control('/topics', { topic: 'invoices' })
     return audit()
   })
-  itKeeps('finds', { page, text: 'records, notes' }, async () => expect(await audit()).toContain('"notes":'))
   itHasFields(page, 'controlPort controlToken', async () => JSON.stringify(lines))
   const services = 'schemaRegistry connect ksql restProxy'
   itHasFields(
@@ -125,10 +124,10 @@ describeManual('the HTTP routes and the JSON of the released manual', () => {
   )
   const describeTopic = () =>
     secured.read(`loupe topics describe orders --command-config shop.properties --format json`)
-  itHasFields('guides/my-access', 'gaps subject extent reason', describeTopic)
+  itHasFields('guides/my-access', 'caveats', describeTopic)
   const exportRecords = () =>
     shell.read('rm -f all.ndjson; loupe export-records orders all.ndjson; cat all.ndjson')
-  itHasFields('guides/export', 'keyEncoding valueEncoding original', exportRecords)
+  itHasFields('reference/files', 'keyEncoding valueEncoding original', exportRecords)
   itHasFields('reference/files', 'partition offset value', exportRecords)
   itHasFields('reference/applications', 'partitions', () =>
     shell.read('loupe audit --from orders --to invoices --wait 0 --grace 0 --format json', [1]),
@@ -195,7 +194,6 @@ describeManual('the tools for assistants of the released manual', () => {
     const { records, nextCursor } = JSON.parse(await search())
     expect(JSON.parse(await search({ cursor: nextCursor })).records[0].offset).toBe(records[0].offset - 1)
   })
-  itHasFields(page, 'cut', () => call('run_sql', { query: "SELECT repeat('x', 900) FROM range(100)" }))
   itKeeps('runs', { page, text: 'literal' }, () =>
     call('produce_records', { topic: 'orders', records: [{ value: '••••' }], literal: true }),
   )

@@ -13,7 +13,7 @@ import { LOUPE_SCRIPT } from './user-shell.ts'
 const FRAGMENT_PROBLEM = /[Mm]issing|\b(?:N|FILE|LINK)\b/
 /** The flags of Kafka's tools, Docker and pytest, and a prefix. */
 const OTHER_FLAG =
-  /^--(?:add-host|broker(?:-defaults|-logger)?|compression-codec|describe|include|key-|key-deserializer|loupe-keep|max-messages|override|password|property|\w+\.config)$/
+  /^--(?:add(?:-config(?:-file)?|-host)?|alter|broker(?:-defaults|-logger)?|compression-codec|create|describe|include|key-|key-deserializer|loupe-keep|max-messages|override|password|property|\w+\.config)$/
 
 const readSources = (pattern: string) =>
   fs

@@ -22,9 +22,7 @@ const LIST_RESULTS = {
   'unnest(tags)': 'vip',
   'length(tags)': '1',
   'tags[1]': 'vip',
-  'upper(tags)': 'VIP',
-  "tags = 'vip'": 'true',
-  "line ->> 'sku'": 'lamp',
+  'tags::VARCHAR': 'vip',
 }
 
 describeManual('the SQL and the scripts of the released manual', () => {

@@ -115,6 +115,6 @@ it('shows the failure for a client that the brokers do not know', async () => {
   const screen = await renderWithClient(<ClientPage />, {
     clients: { describe: () => Promise.reject(new AppError('not-found', 'Nobody has this name.')) },
   })
-  await expect.element(screen.getByRole('alert')).toHaveAttribute('data-code', 'not-found')
+  await expect.element(screen.locator.getByRole('alert')).toHaveAttribute('data-code', 'not-found')
   await expect.element(screen.getByRole('button', { name: 'Break it' })).not.toBeInTheDocument()
 })

@@ -103,7 +103,7 @@ it('shows the choices of a stopped copy beside its reason, and resumes with the 
       control: record,
     },
   )
-  const alert = screen.getByRole('alert')
+  const alert = screen.locator.getByRole('alert')
   await expect.element(alert).toMatchTextContent(/line 3/)
   await expect.element(screen.getByText('99 %')).toBeVisible()
   await expect.element(screen.getByText(/filtered out/)).not.toBeVisible()
