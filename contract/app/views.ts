@@ -1,8 +1,8 @@
 /** Saved views of a topic's records, and the stars of topics, groups and views. Both belong to a connection. */
 import { z } from 'zod'
 import { mutation, query } from '../define.ts'
+import { PayloadFormats } from '../payload-formats.ts'
 import { Condition, Range, WHOLE_LOG } from '../types/condition.ts'
-import { PayloadFormats } from '../types/payload-formats.ts'
 import { FieldPath } from '../types/record-filter.ts'
 import { ConnectionId, GroupId, TopicName } from '../values.ts'
 

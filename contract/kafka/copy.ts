@@ -6,7 +6,7 @@ import { Caveats } from '../caveat.ts'
 import { mutation, query, stream } from '../define.ts'
 import { Choice } from '../errors.ts'
 import { Figure } from '../figure.ts'
-import { PayloadFormats } from '../types/payload-formats.ts'
+import { PayloadFormats } from '../payload-formats.ts'
 import { FieldPath } from '../types/record-filter.ts'
 import { Allowances, Partitioner, WritePlan } from '../types/write-plan.ts'
 import {

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { Caveats } from '../caveat.ts'
 import { mutation, query, stream } from '../define.ts'
-import { PayloadFormats } from '../types/payload-formats.ts'
+import { PayloadFormats } from '../payload-formats.ts'
 import { Allowances, PartitionerChoice } from '../types/write-plan.ts'
 import {
   Confirmation,

@@ -6,8 +6,8 @@
 import { z } from 'zod'
 import { ALLOWANCE_LABELS } from '#broker/model'
 import type { Choice } from '../errors.ts'
+import { FormatName } from '../payload-formats.ts'
 import { MAX_VALUE_BYTES, PartitionIndex } from '../values.ts'
-import { FormatName } from './payload-formats.ts'
 
 /**
  * The ways in which clients choose the partition of a key: Java (and KafkaJS 2, franz-go and kafka-python), librdkafka, Sarama

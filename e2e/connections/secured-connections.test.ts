@@ -29,8 +29,8 @@ import {
   NO_CONNECTION_SECURITY,
 } from '#contract/app/connections'
 import type { ScanInput } from '#contract/kafka/messages'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import type { TestStep } from '#contract/types/connection-checks'
-import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
 import { ConnectionId } from '#contract/values'
 import { formatKafkaCommand } from '../../electron/engines/cluster/view/cluster-access.ts'
 import { openRegistry } from '../../electron/engines/decode/open-registry.ts'

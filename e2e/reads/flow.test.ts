@@ -11,7 +11,7 @@ import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/app/connectio
 import { listMessages } from '#contract/caveat'
 import { ClusterChange } from '#contract/kafka/changes'
 import type { TraceEvent } from '#contract/kafka/flow'
-import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { readTopics } from '../../electron/engines/read/scan/read-topics.ts'
 import { trace as runTrace } from '../../electron/services/flow/trace.ts'

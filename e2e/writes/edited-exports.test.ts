@@ -11,7 +11,7 @@ import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import type { TopicTarget } from '#contract/kafka/copy'
 import { ExportFormat } from '#contract/kafka/messages'
-import { FormatName, getFormatsStorageKey, type PayloadFormat } from '#contract/types/payload-formats'
+import { FormatName, getFormatsStorageKey, type PayloadFormat } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import {
   CALL_CONTEXT,

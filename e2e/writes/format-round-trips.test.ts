@@ -8,7 +8,7 @@ import zlib from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { getFormatsStorageKey } from '#contract/types/payload-formats'
+import { getFormatsStorageKey } from '#contract/payload-formats'
 import plainSamples from '../../electron/testing/plain-samples/samples.json' with { type: 'json' }
 import { CALL_CONTEXT, openSqlFixture } from '../../electron/testing/sql-fixture.ts'
 import { APP_WAYS } from './round-trips/app-ways.ts'

@@ -1,5 +1,5 @@
 /** Reads the formats that the user has selected for a topic in the message browser. */
-import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/payload-formats'
 import { type ConnectionId, withoutVariant } from '#contract/values'
 import type { WorkspaceStore } from './workspace-store.ts'
 

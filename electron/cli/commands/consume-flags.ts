@@ -1,6 +1,6 @@
 /** The flags of `loupe consume`, some of which `copy` and `export` share. */
 import { MAX_SCAN_RECORDS } from '#contract/kafka/messages'
-import { FormatName } from '#contract/types/payload-formats'
+import { FormatName } from '#contract/payload-formats'
 import {
   CHANGE_FLAGS,
   choiceFlag,

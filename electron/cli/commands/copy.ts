@@ -15,7 +15,7 @@ import {
   type TopicTarget,
 } from '#contract/kafka/copy'
 import { ExportFormat } from '#contract/kafka/messages'
-import { FormatName } from '#contract/types/payload-formats'
+import { FormatName } from '#contract/payload-formats'
 import { TopicName } from '#contract/values'
 import { describeLayout } from '#logic/copies/file-layout'
 import { parseRuleTarget } from '#logic/copies/rule-target'

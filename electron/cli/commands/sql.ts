@@ -2,7 +2,7 @@
 
 import { MIB } from '#broker/base'
 import type { SqlColumn, SqlRow } from '#contract/kafka/sql'
-import { FormatName } from '#contract/types/payload-formats'
+import { FormatName } from '#contract/payload-formats'
 import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#logic/sql/sql-text'
 import type { Call } from '../call.ts'
 import { readCommand } from '../command.ts'

@@ -1,7 +1,7 @@
 /** Chooses how the text of commands and assistants becomes the bytes of a topic. */
 import type { AppClient } from '#contract'
 import type { PartEncoding, PayloadInput } from '#contract/kafka/producing'
-import type { PayloadFormat } from '#contract/types/payload-formats'
+import type { PayloadFormat } from '#contract/payload-formats'
 import { PartitionerChoice } from '#contract/types/write-plan'
 import { choiceFlag } from '../flags.ts'
 import type { ClusterContext } from '../read-cluster.ts'

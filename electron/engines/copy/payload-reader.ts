@@ -4,7 +4,7 @@ import type { PathOptions } from '#broker/data'
 import { isVendorKey, readText } from '#broker/data/serde'
 import type { RecordView } from '#broker/protocol'
 import { AppError } from '#contract/errors'
-import { AUTOMATIC_FORMATS, type PayloadFormat, type PayloadFormats } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS, type PayloadFormat, type PayloadFormats } from '#contract/payload-formats'
 import {
   type DecodedPayload,
   isUtf8,

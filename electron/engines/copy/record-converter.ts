@@ -15,7 +15,7 @@ import { systemRuntime } from '#broker/system'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError, type Choice } from '#contract/errors'
 import type { SchemaMapping, TopicTarget } from '#contract/kafka/copy'
-import { describeFormat } from '#contract/types/payload-formats'
+import { describeFormat } from '#contract/payload-formats'
 import type { WritePlan } from '#contract/types/write-plan'
 import { decodeAs, isUtf8, openRegistry, type PayloadPart, SchemaDecoders } from '../decode/index.ts'
 import {

@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PayloadError } from '#broker/data/payload-error'
 import { pickSeed } from '#broker/testing/case-counts'
-import type { FormatName } from '#contract/types/payload-formats'
+import type { FormatName } from '#contract/payload-formats'
 import { decodeAs, decodeDetectedKey, decodeDetectedValue, encodeAs } from './payload-format.ts'
 
 type Format = Exclude<Parameters<typeof decodeAs>[1], object>

@@ -25,13 +25,8 @@ import {
   windowSizeBytes,
   xmlCodec,
 } from '#broker/data/serde'
+import { type CodecFormat, FORMATS, type FormatName, type PayloadFormat } from '#contract/payload-formats'
 import type { AvroSchema } from '#contract/types/avro-schema'
-import {
-  type CodecFormat,
-  FORMATS,
-  type FormatName,
-  type PayloadFormat,
-} from '#contract/types/payload-formats'
 import type { ProtoSchema } from '#contract/types/proto-schema'
 import { openAvroSchema, readContainer } from './avro-payload.ts'
 import { type DecoderContext, isDecoder, openDecoder } from './decoder-plugin.ts'

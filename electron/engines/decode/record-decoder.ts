@@ -21,7 +21,7 @@ import {
   windowSizeBytes,
 } from '#broker/data/serde'
 import type { RecordView, SchemaIdOrGuid } from '#broker/protocol'
-import type { PayloadFormat, PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormat, PayloadFormats } from '#contract/payload-formats'
 import { type DecoderContext, isDecoder } from './decoder-plugin.ts'
 import {
   decodeAs,

@@ -19,8 +19,8 @@ import {
   SCHEMA_HEADERS,
   type SchemaIdOrGuid,
 } from '#broker/protocol'
+import type { DecodedFormat } from '#contract/payload-formats'
 import type { AvroSchema } from '#contract/types/avro-schema'
-import type { DecodedFormat } from '#contract/types/payload-formats'
 import type { SchemaDecoder } from './schema-decoders.ts'
 
 export type PayloadPart = 'key' | 'value'

@@ -1,5 +1,5 @@
 import { RecordView, type SchemaIdOrGuid } from '#broker/protocol'
-import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
 import {
   type DecodedPayload,
   formatHex,

@@ -4,7 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { openSchemaCodec } from '#broker/data/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { getFormatsStorageKey } from '#contract/types/payload-formats'
+import { getFormatsStorageKey } from '#contract/payload-formats'
 import { CALL_CONTEXT, openSqlFixture } from '../../testing/sql-fixture.ts'
 
 const cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })

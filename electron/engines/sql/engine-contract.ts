@@ -20,7 +20,7 @@ import type {
   SqlStatement,
   TopicScan,
 } from '#contract/kafka/sql'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { Allowance } from '#contract/types/write-plan'
 import type { SqlSpan } from '#logic/sql/sql-text'
 import type { ClusterAddress } from '../cluster/index.ts'

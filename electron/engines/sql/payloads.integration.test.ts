@@ -9,7 +9,7 @@ import { withSchemaFrame } from '#broker/protocol/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { RecordPreview, ScanInput } from '#contract/kafka/messages'
 import type { PayloadInput } from '#contract/kafka/producing'
-import { getFormatsStorageKey } from '#contract/types/payload-formats'
+import { getFormatsStorageKey } from '#contract/payload-formats'
 import { createSearchFilter } from '#contract/types/record-filter'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 

@@ -3,7 +3,7 @@ import type { RunningCluster } from '#broker/launch'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { listMessages } from '#contract/caveat'
 import type { SqlProduceOptions } from '#contract/kafka/sql'
-import { getFormatsStorageKey, type PayloadFormats } from '#contract/types/payload-formats'
+import { getFormatsStorageKey, type PayloadFormats } from '#contract/payload-formats'
 import { addTopic } from '../../testing/changes-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 

@@ -15,7 +15,7 @@ import {
 } from '#broker/data/serde'
 import { readSchemaFrame, withSchemaFrame } from '#broker/protocol'
 import { TimeLimitError, TimeLimiter } from '#broker/system'
-import type { DecodedFormat } from '#contract/types/payload-formats'
+import type { DecodedFormat } from '#contract/payload-formats'
 import { encodeAs } from '../decode/index.ts'
 
 /** Time limit for the validation of one payload. */

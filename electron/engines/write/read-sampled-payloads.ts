@@ -2,7 +2,7 @@
 import { PayloadError } from '#broker/data'
 import { readText, type SchemaType } from '#broker/data/serde'
 import type { SchemaIdOrGuid } from '#broker/protocol'
-import type { FormatName } from '#contract/types/payload-formats'
+import type { FormatName } from '#contract/payload-formats'
 import {
   type DecodedPayload,
   forOneRead,

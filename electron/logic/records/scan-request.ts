@@ -2,8 +2,8 @@
 
 import { isFiltered, MAX_CONDITIONS, type MessagesView } from '#contract/app/views'
 import { type TopicsScan } from '#contract/kafka/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { Condition } from '#contract/types/condition'
-import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { RecordFilter } from '#contract/types/record-filter'
 import { SEARCH_BUDGET } from '#contract/types/search-plan'
 import type { ConnectionId } from '#contract/values'

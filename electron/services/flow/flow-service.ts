@@ -10,7 +10,7 @@ import type { AppServices } from '#contract'
 import { toFailureCaveat } from '#contract/caveat'
 import type { FlowMap } from '#contract/kafka/flow'
 import { isPlumbing } from '#contract/kafka/topics'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import {
   type ClusterAndConnectAccess,

@@ -22,7 +22,7 @@ import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats, selectCaveats, toFailureCaveat } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/kafka/flow'
 import { type ReadEvent, type ScanInput } from '#contract/kafka/messages'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { SEARCH_BUDGET, type SearchBudget } from '#contract/types/search-plan'
 import { toScanOrder } from '#logic/records/scan-order'
 import {

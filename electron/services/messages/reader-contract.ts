@@ -15,8 +15,8 @@ import type {
   TopicsScan,
   ValueChunk,
 } from '#contract/kafka/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { DeclaredField } from '#contract/types/declared-field'
-import type { PayloadFormats } from '#contract/types/payload-formats'
 import type { ClusterAddress } from '../../engines/cluster/index.ts'
 import type { HeaderRowEvent, RowContent, TopicEvent } from '../../engines/read/index.ts'
 

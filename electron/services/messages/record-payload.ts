@@ -12,7 +12,7 @@ import {
   type PayloadSchema,
   VALUE_CHUNK_BYTES,
 } from '#contract/kafka/messages'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { looksLikeXml } from '#logic/records/xml-text'
 import {
   decodeAs,

@@ -12,7 +12,7 @@ import {
   type ScanInput,
   type TopicsScan,
 } from '#contract/kafka/messages'
-import { type PayloadFormats } from '#contract/types/payload-formats'
+import { type PayloadFormats } from '#contract/payload-formats'
 import { toTopicsScan } from '#logic/records/scan-topics'
 import { toValueLines } from '#logic/records/value-lines'
 import {

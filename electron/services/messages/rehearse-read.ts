@@ -1,6 +1,6 @@
 import { assert } from '#broker/base'
 import { encodeBatch, forEachRecord, isCrcValid, readBatchHeader } from '#broker/protocol'
-import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { toRecordRow } from '../../engines/read/index.ts'
 
 /** Enough for the batch to need the native checksum and decoder, and for V8 to optimize the loop over its records. */

@@ -9,7 +9,7 @@ import type { AppServices } from '#contract'
 import { AppError, refusal } from '#contract/errors'
 import type { RecordPreview, ScanInput } from '#contract/kafka/messages'
 import type { ResetStrategy } from '#contract/kafka/offsets'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { withExplicitNames } from '#logic/filter/shadowed-names'
 import {

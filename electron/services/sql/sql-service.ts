@@ -23,7 +23,7 @@ import {
   SqlStatement,
   type TopicScan,
 } from '#contract/kafka/sql'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { withPartitioner } from '#contract/types/write-plan'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
 import { type ClusterAccess, Outage, withAppErrors } from '../../engines/cluster/index.ts'

@@ -2,7 +2,7 @@
 import { useCallback, useEffect } from 'react'
 import { formatInteger, plural } from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { MAX_LINK_CHARACTERS } from '#logic/app-links'
 import { copyText } from '../../lib/clipboard.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'

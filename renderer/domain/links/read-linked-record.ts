@@ -1,7 +1,7 @@
 import type { AppReader } from '#contract'
 import { AppError } from '#contract/errors'
 import type { RecordPreview } from '#contract/kafka/messages'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import type { LinkedRecord } from './app-link.ts'
 

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { DEFAULT_VIEW, MessagesView, RecordLayout } from '#contract/app/views'
 import { MAX_SCAN_TOPICS, type RecordPreview } from '#contract/kafka/messages'
-import { FormatName, PayloadFormats } from '#contract/types/payload-formats'
+import { FormatName, PayloadFormats } from '#contract/payload-formats'
 
 /** The filter and the range. */
 export const VIEW_STATE = {

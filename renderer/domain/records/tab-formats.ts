@@ -2,7 +2,7 @@
 import { useMemo } from 'react'
 import type { z } from 'zod'
 import type { RecordPreview } from '#contract/kafka/messages'
-import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
 import { usePageState } from '../../navigation/page-state.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import { type LinkedFormats, TAB_FORMATS_STATE } from './messages-state.ts'

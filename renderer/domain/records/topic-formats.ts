@@ -1,4 +1,4 @@
-import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/payload-formats'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 
 /** Returns the formats that the user has selected for a topic in the message browser. */

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { RecordPreview } from '#contract/kafka/messages'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

@@ -3,7 +3,7 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import type { CopyPlan, CopySpec, SampleRecord } from '#contract/kafka/copy'
 import type { RecordPreview } from '#contract/kafka/messages'
-import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { MAX_DATE_MS } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { RecordTable } from '../../domain/records/table/record-table.tsx'

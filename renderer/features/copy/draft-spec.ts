@@ -1,8 +1,8 @@
 /** Converts between the form and the definition of a copy. */
 import { type CopyRule, type CopySource, type CopySpec, TopicTarget } from '#contract/kafka/copy'
 import type { ScanEnd, SeekPosition } from '#contract/kafka/messages'
+import { getFormatsStorageKey, PayloadFormats } from '#contract/payload-formats'
 import { Condition } from '#contract/types/condition'
-import { getFormatsStorageKey, PayloadFormats } from '#contract/types/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { parseRuleTarget } from '#logic/copies/rule-target'
 import { targetText, toRecordFilters } from '#logic/filter/condition'

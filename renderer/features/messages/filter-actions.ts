@@ -4,8 +4,8 @@
  */
 import { createContext, useContext } from 'react'
 import type { RecordPreview } from '#contract/kafka/messages'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
 import type { Condition } from '#contract/types/condition'
-import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
 import { type Highlighter, NO_HIGHLIGHT } from '../../domain/records/highlight.ts'
 
 export interface FilterActions {

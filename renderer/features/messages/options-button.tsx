@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { DEFAULT_VIEW, type MessagesView } from '#contract/app/views'
-import { AUTOMATIC_FORMATS, type PayloadFormat } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS, type PayloadFormat } from '#contract/payload-formats'
 import { formatPartitions, parsePartitions } from '#logic/records/partition-text'
 import { PartitionPicker } from '../../domain/topics/partition-picker.tsx'
 import { Button } from '../../ui/button.tsx'

@@ -5,7 +5,7 @@ import {
   FormatName,
   type PayloadFormat,
   type PayloadFormats,
-} from '#contract/types/payload-formats'
+} from '#contract/payload-formats'
 
 /** Returns true for the formats of windowed keys. They wrap a key, which can have a schema. */
 export function isWindowFormat(format: PayloadFormat | undefined): boolean {

@@ -1,7 +1,7 @@
 /** Compares any two records: the user marks one, and then chooses another in any topic or connection. */
 import { type ReactNode, useMemo, useState } from 'react'
 import type { RecordPreview } from '#contract/kafka/messages'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { CompareDialog } from '../../domain/records/compare-dialog.tsx'
 import { useTabFormats } from '../../domain/records/tab-formats.ts'

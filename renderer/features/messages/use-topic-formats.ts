@@ -1,6 +1,6 @@
 /** The formats that the user has selected for a topic. The selection is saved. */
 import { useCallback, useState } from 'react'
-import { getFormatsStorageKey, type PayloadFormats } from '#contract/types/payload-formats'
+import { getFormatsStorageKey, type PayloadFormats } from '#contract/payload-formats'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { readTopicFormats } from '../../domain/records/topic-formats.ts'
 import { writeStored } from '../../lib/local-store.ts'

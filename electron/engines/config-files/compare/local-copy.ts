@@ -13,7 +13,7 @@ import {
   MAX_CHANGES,
 } from '#contract/kafka/changes'
 import { CopySpec, MAX_SKIPPED_RECORDS, TopicTarget } from '#contract/kafka/copy'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
 import { listAclMistakes } from '#logic/access/acl-mistakes'
 import { inParallel } from '../../../runtime/in-parallel.ts'

@@ -9,7 +9,7 @@ import type {
   MaskingChoices,
   MaskingPreview,
 } from '#contract/kafka/exact-copy'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ClusterAddress } from '../../cluster/index.ts'
 
 export interface PlanCall {

@@ -1,7 +1,7 @@
 /** Chooses the format in which an import writes the text of a file. */
 import { CHARACTER_SET_CODECS, chooseAvroType, isInternalFormat, isJson, readText } from '#broker/data/serde'
 import type { TopicTarget } from '#contract/kafka/copy'
-import { describeFormat, type PayloadFormat } from '#contract/types/payload-formats'
+import { describeFormat, type PayloadFormat } from '#contract/payload-formats'
 import { decodeAs, isUtf8, openOwnCodec, type PayloadPart } from '../../decode/index.ts'
 import { type TextEncoding, tryEncodeText } from '../../write/index.ts'
 import { BadRecordError } from '../source-record.ts'

@@ -5,7 +5,7 @@
 
 import { restoreCsvText } from '#broker/data'
 import { ConnectEnvelopeCodec, isInternalFormat, isJson } from '#broker/data/serde'
-import { describeFormat, FormatName, type PayloadFormat } from '#contract/types/payload-formats'
+import { describeFormat, FormatName, type PayloadFormat } from '#contract/payload-formats'
 import { decodeAs, isUtf8, openOwnCodec, type PayloadPart } from '../../decode/index.ts'
 import { type TextEncoding, tryEncodeText } from '../../write/index.ts'
 import type { FileSchemas } from '../schemas/source-schemas.ts'

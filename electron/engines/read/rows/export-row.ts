@@ -3,7 +3,7 @@
 import { isJson } from '#broker/data/serde'
 import type { BatchHeader, RecordView } from '#broker/protocol'
 import type { PayloadPreview, RecordPreview } from '#contract/kafka/messages'
-import type { PayloadFormat } from '#contract/types/payload-formats'
+import type { PayloadFormat } from '#contract/payload-formats'
 import type { TextRecord } from '#logic/records/record-text'
 import type { DecodedPayload, PayloadPart } from '../../decode/index.ts'
 import { addDefaults, readPlainText } from './payload.ts'

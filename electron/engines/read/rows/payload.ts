@@ -9,7 +9,7 @@ import {
   type ValueChunk,
   WIDE_PREVIEW_CHARACTERS,
 } from '#contract/kafka/messages'
-import type { PayloadFormat } from '#contract/types/payload-formats'
+import type { PayloadFormat } from '#contract/payload-formats'
 import { type DecodedPayload, formatHex, isUtf8 } from '../../decode/index.ts'
 
 /** Number of bytes that are decoded for a preview. A character has at most four bytes. */

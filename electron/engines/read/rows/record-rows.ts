@@ -2,7 +2,7 @@
 
 import { type BatchHeader, int64ToJson, type RecordView } from '#broker/protocol'
 import type { RecordPreview } from '#contract/kafka/messages'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { DecodedPayload, PayloadPart } from '../../decode/index.ts'
 import { addDefaults, toPayloadPreview, widenPreview } from './payload.ts'
 

@@ -15,7 +15,7 @@ import {
   type SchemaIdOrGuid,
 } from '#broker/protocol'
 import type { RecordPreview, ScanRange } from '#contract/kafka/messages'
-import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import {
   forOneRead,
   isDecoder,

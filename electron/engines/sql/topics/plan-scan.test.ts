@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { KafkaClient } from '#broker/client'
 import { SilentBrokerError } from '#broker/client/failures'
-import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { createSimulatedClient } from '../../../testing/simulated-log.ts'
 import { planScan, type TopicReadContext } from './plan-scan.ts'
 

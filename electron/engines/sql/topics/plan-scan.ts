@@ -6,7 +6,7 @@
 import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker/client'
 import { systemRuntime } from '#broker/system'
 import { AppError } from '#contract/errors'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { OffsetSource, StoreAddress } from '../../cluster/index.ts'
 import {
   countOffsets,

@@ -13,8 +13,8 @@ import {
   type SchemaText,
 } from '#broker/data/serde'
 import { type RecordView, readSchemaFrame } from '#broker/protocol'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { AvroSchema } from '#contract/types/avro-schema'
-import type { PayloadFormats } from '#contract/types/payload-formats'
 import { readInteger } from '#logic/records/hex-text'
 import {
   type DecodedPayload,

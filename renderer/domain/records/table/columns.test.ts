@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { RecordPreview } from '#contract/kafka/messages'
-import { AUTOMATIC_FORMATS } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { NO_HIGHLIGHT } from '../highlight.ts'
 import { hasRecordsFromOtherDays, recordColumns } from './columns.tsx'
 

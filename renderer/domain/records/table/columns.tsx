@@ -1,6 +1,6 @@
 import { openEnvelope } from '#broker/data'
 import type { RecordPreview } from '#contract/kafka/messages'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { pathText } from '#logic/filter/condition'
 import { fieldColumnId, readFieldCell } from '#logic/records/cells'
 import { dayBounds, type TimeZone } from '../../../lib/format-time.ts'

@@ -1,7 +1,7 @@
 import { memo, type ReactNode } from 'react'
 import { findEnvelope } from '#broker/data'
 import type { PayloadPreview } from '#contract/kafka/messages'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { readInteger } from '#logic/records/hex-text'
 import type { Match } from '#logic/records/text-matches'
 import { Name } from '../../../ui/name/name.tsx'

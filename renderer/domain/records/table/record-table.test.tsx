@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { page } from 'vitest/browser'
-import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/types/payload-formats'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
 import { renderWithClient } from '../../../testing/render-with-client.tsx'
 import { RecordTable } from './record-table.tsx'
 import { toPayload, toRow } from './text-row.ts'

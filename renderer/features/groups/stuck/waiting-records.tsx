@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { RecordPreview } from '#contract/kafka/messages'
 import { isMarked, type WaitingRecord } from '#contract/kafka/recovery'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { CompareDialog } from '../../../domain/records/compare-dialog.tsx'

@@ -1,7 +1,7 @@
 /** What a record says about itself beside its key, value and headers. */
 import type { ReactNode } from 'react'
 import type { Payload, RecordDetail } from '#contract/kafka/messages'
-import { type DecodedFormat, FORMATS, type PayloadFormat } from '#contract/types/payload-formats'
+import { type DecodedFormat, FORMATS, type PayloadFormat } from '#contract/payload-formats'
 import { Bytes, Timestamp } from '../../../domain/values/values.tsx'
 import { LinkButton } from '../../../ui/button.tsx'
 import { Fold } from '../../../ui/layout/fold.tsx'

@@ -1,6 +1,6 @@
 /** Describes the formats in the Produce panel. */
 
-import { FORMATS, type FormatName } from '#contract/types/payload-formats'
+import { FORMATS, type FormatName } from '#contract/payload-formats'
 import { formatLabel } from '../payload-formats.ts'
 
 /** Returns true for the binary formats whose text is JSON. */

@@ -5,7 +5,7 @@
 import { useCallback, useState } from 'react'
 import { z } from 'zod'
 import { DEFAULT_RECORD_LAYOUT, RecordLayout, RecordSort, type SavedView } from '#contract/app/views'
-import type { PayloadFormats } from '#contract/types/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { ARRANGEMENT_STATE } from '../../../domain/records/messages-state.ts'
 import { useOpenViewName, useViews } from '../../../domain/views/use-views.ts'

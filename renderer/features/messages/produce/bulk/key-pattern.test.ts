@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { FormatName } from '#contract/types/payload-formats'
+import type { FormatName } from '#contract/payload-formats'
 import { createRunKeyInput } from '#logic/producing/run-keys'
 import { createKeyPattern } from './key-pattern.ts'
 

@@ -1,8 +1,8 @@
 /** The formats of keys and values. `docs/reference/payloads.md` describes them, and `CONTRIBUTING.md` how to add one. */
 import { z } from 'zod'
-import { AvroSchema } from './avro-schema.ts'
-import { DecoderPlugin } from './direct-schema.ts'
-import { ProtoSchema } from './proto-schema.ts'
+import { AvroSchema } from './types/avro-schema.ts'
+import { DecoderPlugin } from './types/direct-schema.ts'
+import { ProtoSchema } from './types/proto-schema.ts'
 
 /** What the UI and the services know about a format. */
 export interface FormatRow {
