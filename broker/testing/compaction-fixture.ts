@@ -1,4 +1,6 @@
+import { DiskError } from '../base/runtime/disk.ts'
 import { encodeMarkerBatch } from '../protocol/control-record.ts'
+import { KafkaError } from '../protocol/kafka-error.ts'
 import { type BatchHeader, splitBatches } from '../protocol/record-batch.ts'
 import { type BatchInput, decodeRecords, encodeBatch } from '../protocol/record-batch-records.ts'
 import type { CompactionResult } from '../server/log/compaction/compaction-pass.ts'
@@ -67,6 +69,12 @@ export async function compactNow(
 ): Promise<CompactionResult | null> {
   const { nowMs = 1_700_000_000_000, offsetMapBytes = 65_536, throttle = NO_THROTTLE } = options
   return log.compaction.run({ nowMs, offsetMapBytes, seed: Buffer.alloc(16, 7), throttle })
+}
+
+/** Accepts only the errors with which an operation of a log ends if a test has killed its disk. */
+export function ignoreKill(error: unknown): void {
+  const isStorageError = error instanceof KafkaError && error.errorName === 'KAFKA_STORAGE_ERROR'
+  if (!isStorageError && !(error instanceof DiskError && error.code === 'IO')) throw error
 }
 
 /** Reads all batches from `fromOffset` to the log end, as a follower does. */

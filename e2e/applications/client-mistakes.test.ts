@@ -229,8 +229,10 @@ describe.each([
       trigger: { times: 2 },
       effect: { error: 'NOT_ENOUGH_REPLICAS' },
     })
+    const errors: string[] = []
     for (const message of numbered(5))
-      await producer.send({ topic: name, messages: [message] }).catch(() => {})
+      await producer.send({ topic: name, messages: [message] }).catch(({ cause }) => errors.push(cause?.type))
+    expect(errors).toEqual(Array(isWrong ? 2 : 0).fill('NOT_ENOUGH_REPLICAS'))
     await producer.disconnect()
     await expect.poll(async () => (await cluster.clients.describe(name)).connectionCount, WAIT).toBe(0)
     await expectProblem(name, 'refused-not-resent')
@@ -243,7 +245,9 @@ describe.each([
     let transaction = await begin()
     for (let count = isWrong ? 3 : 1; count > 0; count -= 1) {
       const next = await begin()
-      await expect(transaction.send({ topic: name, messages: numbered(1) })).rejects.toThrow()
+      await expect(transaction.send({ topic: name, messages: numbered(1) })).rejects.toMatchObject({
+        type: 'INVALID_PRODUCER_EPOCH',
+      })
       transaction = next
     }
     await expectProblem(name, 'shared-transactional-id')

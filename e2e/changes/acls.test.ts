@@ -158,7 +158,10 @@ describe('ACL changes', () => {
     )
     const [creationResult] = await apply(creation)
     expect(creationResult).toMatchObject({ state: 'done', undo: { type: 'deleteAcl' } })
-    await expect.poll(async () => (await apply(creation))[0]?.error).toBe('This ACL already exists.')
+    await expect
+      .poll(() => changesService.preview({ connectionId: adminConnectionId, changes: [creation] }, context()))
+      .toMatchObject([{ before: 'Allow' }])
+    expect(await apply(creation)).toMatchObject([{ error: expect.stringContaining('exists') }])
     const deletion = { type: 'deleteAcl', acl: creation.acl } as const
     expect(
       await changesService.preview({ connectionId: adminConnectionId, changes: [deletion] }, context()),
@@ -326,8 +329,12 @@ it('names the missing permission when a call is denied', async () => {
   const [configs] = await client.admin.describeConfigs([{ type: 'topic', name }])
   expect(configs?.error?.message).toContain('DescribeConfigs on the topic')
   expect((await client.admin.deleteTopics([name]))[0]?.error?.message).toContain('Delete on the topic')
-  await expect(client.admin.listQuotas()).rejects.toThrow('DescribeConfigs on the cluster')
-  await expect(client.producer().send({ topic: name, key: null, value: null })).rejects.toThrow(
-    'Write on the topic',
-  )
+  await expect(client.admin.listQuotas()).rejects.toMatchObject({
+    errorName: 'CLUSTER_AUTHORIZATION_FAILED',
+    message: expect.stringMatching(/DescribeConfigs .*cluster/),
+  })
+  await expect(client.producer().send({ topic: name, key: null, value: null })).rejects.toMatchObject({
+    errorName: 'TOPIC_AUTHORIZATION_FAILED',
+    message: expect.stringMatching(/Write .*topic/),
+  })
 })

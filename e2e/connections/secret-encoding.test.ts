@@ -26,7 +26,7 @@ async function listSentSecrets(access: ClientAccess | null, acceptedSecret: stri
       const isOk = login?.[1] === acceptedSecret
       return { isOk, status: isOk ? 200 : 401, text: isOk ? '{"access_token":"t"}' : '' }
     },
-  }).catch(() => secrets.push('refused'))
+  }).catch((error: unknown) => secrets.push(String(error).includes('401') ? 'refused' : error))
   return secrets
 }
 

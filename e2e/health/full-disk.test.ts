@@ -47,7 +47,7 @@ describe('a full disk', disk.requirement, () => {
     const { id } = await snapshotStore.save(group, { reason: 'Before: Earliest', offsets })
     expect((await snapshotStore.load(group, id)).offsets).toEqual(offsets)
     fs.rmSync(fillerFile)
-    await expect.poll(() => addSample(MAX_SAMPLES + 1).then(() => 'stored', String)).toBe('stored')
+    await addSample(MAX_SAMPLES + 1)
     expect(store.storageProblem).toBeNull()
   })
 

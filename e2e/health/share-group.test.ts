@@ -5,6 +5,7 @@ import { alterShareGroupOffsets } from '#broker/protocol/generated/alter-share-g
 import { shareFetch } from '#broker/protocol/generated/share-fetch'
 import { shareGroupHeartbeat } from '#broker/protocol/generated/share-group-heartbeat'
 import { systemRuntime } from '#broker/system'
+import { COORDINATOR_NOT_READY, retryOn } from '#broker/testing/retry-on'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ConnectionId } from '#contract/values'
@@ -100,9 +101,12 @@ describe('a share group', () => {
     )
 
   it('assigns one partition to several members, and its lag excludes all acknowledged records', async () => {
-    await expect
-      .poll(async () => (await setStartOffsetToZero()).responses[0]?.partitions[0]?.errorCode)
-      .toBe(0)
+    expect(
+      await retryOn(COORDINATOR_NOT_READY, async () => {
+        const { errorCode, responses } = await setStartOffsetToZero()
+        return errorCode || responses[0]?.partitions[0]?.errorCode
+      }),
+    ).toBe('NONE')
     const memberEpochs = { a: 0, b: 0 }
     await expect
       .poll(async () => {

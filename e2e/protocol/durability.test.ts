@@ -163,7 +163,7 @@ describe('a cluster in a separate process', () => {
     await producer.connect()
     let isKilled = false
     const produceUntilKilled = async (partition: number) => {
-      for (let round = 0; !isKilled; round += 1) {
+      for (let round = 0; ; round += 1) {
         const values = Array.from(
           { length: 20 },
           (_, index) => `${partition}/${round}/${index}/${'x'.repeat(200)}`,
@@ -178,7 +178,8 @@ describe('a cluster in a separate process', () => {
           values.forEach((value, index) =>
             acknowledgedRecords.push({ partition, offset: baseOffset + index, value }),
           )
-        } catch {
+        } catch (error) {
+          if (!isKilled) throw error
           return // the cluster was killed, so this batch was not acknowledged
         }
       }
@@ -186,9 +187,10 @@ describe('a cluster in a separate process', () => {
     const whenProducersStopped = Promise.all(
       Array.from({ length: partitionCount }, (_, partition) => produceUntilKilled(partition)),
     )
-    while (acknowledgedRecords.length < 20_000) await new Promise((resolve) => setTimeout(resolve, 10))
-    await stopClusterProcess('SIGKILL')
+    while (acknowledgedRecords.length < 20_000)
+      await Promise.race([whenProducersStopped, new Promise((resolve) => setTimeout(resolve, 10))])
     isKilled = true
+    await stopClusterProcess('SIGKILL')
     await whenProducersStopped
     await producer.disconnect().catch(() => {})
     const newBootstrap = await startClusterProcess()

@@ -19,6 +19,7 @@ import { apiByKey } from '#broker/protocol/generated/table'
 import { Reader } from '#broker/protocol/reader'
 import { loadApis } from '#broker/protocol/testing/load-schemas'
 import { fieldDefault } from '#broker/protocol/testing/schema-arbitrary'
+import { COORDINATOR_NOT_READY, retryOn } from '#broker/testing/retry-on'
 import {
   createRecord,
   createTopic,
@@ -175,8 +176,9 @@ describe('quirk 3: Metadata', () => {
     const sendRequest = async (name: string, allowAutoTopicCreation: boolean) =>
       (await client.call(metadata, { topics: [{ name }], allowAutoTopicCreation }, 4)).topics[0]
     expect(responseErrorName(await sendRequest(neverCreatedTopic, false))).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    await sendRequest(autoCreatedTopic, true)
     const newTopic = await eventually('the topic to be auto-created', async () => {
-      const topic = await sendRequest(autoCreatedTopic, true)
+      const topic = await sendRequest(autoCreatedTopic, false)
       return topic?.errorCode === 0 ? topic : null
     })
     expect(newTopic.partitions).toHaveLength(4)
@@ -351,15 +353,16 @@ describe('quirk 7: transaction timeouts', () => {
     const address = await findCoordinatorAddress(client, transactionalId, TRANSACTION_KEY_TYPE)
     const coordinator = await connectExtraClient(address)
     for (const version of [0, 4, 5]) {
-      const sendRequest = async (transactionTimeoutMs: number) =>
-        responseErrorName(
-          await coordinator.call(initProducerId, { transactionalId, transactionTimeoutMs }, version),
+      const sendRequest = (transactionTimeoutMs: number) =>
+        retryOn(
+          [...COORDINATOR_NOT_READY, 'CONCURRENT_TRANSACTIONS'],
+          async () =>
+            (await coordinator.call(initProducerId, { transactionalId, transactionTimeoutMs }, version))
+              .errorCode,
         )
       expect(await sendRequest(15 * 60_000 + 1)).toBe('INVALID_TRANSACTION_TIMEOUT')
       expect(await sendRequest(0)).toBe('INVALID_TRANSACTION_TIMEOUT')
-      await eventually('InitProducerId to succeed', async () =>
-        (await sendRequest(15 * 60_000)) === 'NONE' ? true : null,
-      )
+      expect(await sendRequest(15 * 60_000)).toBe('NONE')
     }
   })
 })

@@ -8,8 +8,9 @@ import { KafkaClient } from '#broker/client'
 import { createTopics } from '#broker/protocol/generated/create-topics'
 import { incrementalAlterConfigs } from '#broker/protocol/generated/incremental-alter-configs'
 import { systemRuntime } from '#broker/system'
+import { retryOn } from '#broker/testing/retry-on'
 import { REQUIRES_JAVA, runJava } from '../clients/external-clients.ts'
-import { createRecord, eventually, sendProduce, type Topic } from '../clients/raw-calls.ts'
+import { createRecord, sendProduce, type Topic } from '../clients/raw-calls.ts'
 import { RawClient } from '../clients/raw-client.ts'
 import { ShareGroupResults, ShareReader } from '../clients/share-reader.ts'
 import { uniqueName, useCluster, waitUntil } from '../clients/wire-cluster.ts'
@@ -100,10 +101,8 @@ async function produceNumbers(topic: Topic, count: number): Promise<void> {
     for (let value = partition; value < count; value += PARTITION_COUNT * 10) {
       const values = Array.from({ length: 10 }, (_, index) => value + index * PARTITION_COUNT)
       const records = values.filter((value) => value < count).map((value) => createRecord(String(value)))
-      await eventually('a leader', async () => {
-        const { errorCode } = await sendProduce(client, topic, { records }, { partition })
-        return errorCode === 0 ? true : null
-      })
+      const send = async () => (await sendProduce(client, topic, { records }, { partition })).errorCode
+      expect(await retryOn(['UNKNOWN_TOPIC_OR_PARTITION', 'NOT_LEADER_OR_FOLLOWER'], send)).toBe('NONE')
     }
     client.close()
   }

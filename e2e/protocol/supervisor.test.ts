@@ -91,8 +91,8 @@ describe('the supervisor', () => {
     const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }
     const { topics } = await client.send(
       createTopics,
-      { topics: [topic], timeoutMs: 1_000 },
-      { version: 7, timeoutMs: 8_000 },
+      { topics: [topic], timeoutMs: READY_TIMEOUT_MS },
+      { version: 7, timeoutMs: READY_TIMEOUT_MS },
     )
     client.close()
     return topics[0]?.errorCode
@@ -148,9 +148,9 @@ describe('the supervisor', () => {
     await cluster.act(FIRST_CONTROLLER_ID, 'kill')
     expect(await brokerIdsInMetadata(cluster, 1)).toEqual([1])
     await cluster.act(FIRST_CONTROLLER_ID, 'start')
-    await expect.poll(() => createTopic(cluster, 'after-the-kill'), { timeout: READY_TIMEOUT_MS }).toBe(0)
+    expect(await createTopic(cluster, 'after-the-kill')).toBe(0)
     await cluster.act(FIRST_CONTROLLER_ID, 'restart')
-    await expect.poll(() => createTopic(cluster, 'after-the-restart'), { timeout: READY_TIMEOUT_MS }).toBe(0)
+    expect(await createTopic(cluster, 'after-the-restart')).toBe(0)
     expectRunning(cluster)
   })
 

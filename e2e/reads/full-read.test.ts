@@ -389,7 +389,14 @@ it('finds late records after a topic has stopped using the time of the broker', 
       resources: [{ ...resource, configEntries: configsOf('CreateTime') }],
     })
     const messages = [{ value: 'late', timestamp: String(Date.UTC(2025, 4, 5)) }]
-    await expect.poll(async () => (await producer.send({ topic, messages }))[0]?.logAppendTime).toBe('-1')
+    const query = {
+      includeSynonyms: false,
+      resources: [{ ...resource, configNames: ['message.timestamp.type'] }],
+    }
+    await expect
+      .poll(async () => (await admin.describeConfigs(query)).resources[0]?.configEntries[0]?.configValue)
+      .toBe('CreateTime')
+    expect(await producer.send({ topic, messages })).toMatchObject([{ logAppendTime: '-1' }])
     expect((await read()).stdout).toBe('late\n')
   }))
 

@@ -78,9 +78,11 @@ it('does not start a request that was cancelled before it arrived', async () => 
 it('aborts a request whose window does not come back', async () => {
   const { runs, connect } = openHost(0)
   const handle = connect()
-  const lost = handle.client.log.append({ isAbortable: true }, { requestId: randomUUID() }).catch(() => {})
+  const lost = handle.client.log
+    .append({ isAbortable: true }, { requestId: randomUUID() })
+    .catch(({ code }) => code)
   await expect.poll(() => runs.length).toBe(1)
   handle.close()
-  await lost
+  expect(await lost).toBe('disconnected')
   await expect.poll(() => runs[0]?.signal.aborted).toBe(true)
 })

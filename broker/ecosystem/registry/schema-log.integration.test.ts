@@ -57,12 +57,21 @@ it('commits concurrent versions together, shows none before, and fails only the 
         }
         return { result: value.id, changes: [{ type: 'schema', ...place, value }] }
       })
-      .catch(() => 'failed')
+      .catch(String)
 
-  expect(await Promise.all([add(), add(''), add(), add()])).toEqual([1, 'failed', 2, 3])
+  expect(await Promise.all([add(), add(''), add(), add()])).toEqual([
+    1,
+    expect.stringContaining('Empty'),
+    2,
+    3,
+  ])
   expect([...nextIdsBeforeCommit]).toEqual([1])
 
-  expect(await Promise.all([add(), add('x'.repeat(9 * MIB)), add()])).toEqual([4, 'failed', 5])
+  expect(await Promise.all([add(), add('x'.repeat(9 * MIB)), add()])).toEqual([
+    4,
+    expect.stringContaining('max.message.bytes'),
+    5,
+  ])
   expect(state.versions('a', { withDeleted: true }).map(({ version, id }) => [version, id])).toEqual(
     [1, 2, 3, 4, 5].map((number) => [number, number]),
   )

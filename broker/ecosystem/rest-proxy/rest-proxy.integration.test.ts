@@ -532,10 +532,10 @@ it('passes the credentials of each caller on, so that ACLs apply', async () => {
           await codeOf(`POST ${proxy}/topics/${topic}`, { records }, as(`${username}:${password}`)),
         ).toBe(200)
       await expect
-        .poll(() => codeOf(`POST ${proxy}/topics/open`, { records }, as('ann:secret')), WAIT)
-        .toBe(200)
+        .poll(() => json(`GET ${proxy}/topics`, undefined, as('ann:secret')), WAIT)
+        .toEqual(['open'])
+      expect(await codeOf(`POST ${proxy}/topics/open`, { records }, as('ann:secret'))).toBe(200)
       expect(await codeOf(`POST ${proxy}/topics/closed`, { records }, as('ann:secret'))).toBe(40_301)
-      expect(await json(`GET ${proxy}/topics`, undefined, as('ann:secret'))).toEqual(['open'])
       for (const headers of [{}, as('ann:wrong'), { authorization: 'Bearer wrong' }])
         expect(await codeOf(`GET ${proxy}/topics`, undefined, headers)).toBe(40_101)
       const { base_uri: consumer } = await json(

@@ -75,16 +75,14 @@ describe('the coordinator shards', () => {
     expect([shard.isClosed, shard.log.closeSignal.aborted]).toEqual([true, true])
   })
 
-  it('do not take the uncommitted records of an earlier leader epoch for committed', () => {
+  it('do not take the uncommitted records of an earlier leader epoch for committed', async () => {
     const { fixture, shards, setPartitionState } = setUpShards(false, [1, 2])
     setPartitionState({})
-    shards
-      .require('key')
-      .append()
-      .catch(() => {}) // the election rejects it
+    const append = shards.require('key').append()
     setPartitionState({ leaderEpoch: 1 })
     fixture.clock.advance(10)
     expect(shards.require('key')).toMatchObject({ recordCount: 1, log: { isCommitted: false } })
+    await expect(append).rejects.toMatchObject({ errorName: 'NOT_COORDINATOR' })
   })
 
   it('replay the stored records before they serve requests', async () => {

@@ -233,9 +233,9 @@ describe('share.version at level 0', () => {
     }
     await setShareVersion(0)
     await cluster.until(
-      async () => errorNameOf((await sendHeartbeat('off')).errorCode) === 'UNSUPPORTED_VERSION',
+      async () => errorNameOf((await describeGroup('off'))?.errorCode ?? 0) === 'UNSUPPORTED_VERSION',
     )
-    expect(errorNameOf((await describeGroup('off'))?.errorCode ?? 0)).toBe('UNSUPPORTED_VERSION')
+    expect(errorNameOf((await sendHeartbeat('off')).errorCode)).toBe('UNSUPPORTED_VERSION')
     expect(errorNameOf((await describeOffsets('off'))?.errorCode ?? 0)).toBe('UNSUPPORTED_VERSION')
     await setShareVersion(1)
   })

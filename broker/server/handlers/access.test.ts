@@ -30,6 +30,7 @@ import {
   toAllowAcl,
 } from '../../testing/access-table.ts'
 import { ClusterFixture } from '../../testing/cluster-fixture.ts'
+import { COORDINATOR_NOT_READY, retryOn } from '../../testing/retry-on.ts'
 import { internalTopic, STREAMS_JOIN, topologyOf } from '../../testing/streams-topology.ts'
 import { WAIT_TIMEOUT_MS } from '../../testing/time-limits.ts'
 import { brokerHandlerTable } from './table.ts'
@@ -140,7 +141,7 @@ describe('access to every API', () => {
     const topics = ['input', 'state'].map((name): Permission => ['DESCRIBE', 'TOPIC', name])
     await setPermissions([group, ...topics])
     await fixture.call(findCoordinator, { keyType: 0, coordinatorKeys: ['app'] }, { version: 6 })
-    await fixture.until(async () => (await join()).errorCode === 0)
+    expect(await retryOn(COORDINATOR_NOT_READY, async () => (await join()).errorCode)).toBe('NONE')
     expect((await join()).status?.[0]?.statusDetail).toContain('needs the ACL Create')
     await setPermissions([group, ...topics, ['CREATE', 'TOPIC', 'state']])
     await fixture.until(

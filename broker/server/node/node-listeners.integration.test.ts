@@ -75,7 +75,9 @@ it.each([
     expect(await describeQuorumAt(port, nodeAccess)).toMatchObject({ errorCode: 0 })
     // The controller listener rejects the admin user. The error message varies, because a TLS server can close or reset
     // the connection.
-    await expect(describeQuorumAt(port, adminAccess)).rejects.toBeInstanceOf(Error)
+    await expect(describeQuorumAt(port, adminAccess)).rejects.toMatchObject(
+      controllerProtocol === 'SSL' ? { errorName: 'NETWORK_EXCEPTION' } : { code: 'SASL' },
+    )
   },
 )
 

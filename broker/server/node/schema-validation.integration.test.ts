@@ -71,7 +71,16 @@ describe('a topic with schema validation', () => {
     expect(await produceValues('orders', Buffer.from('{}'))).toMatchObject({ errorName: 'INVALID_RECORD' })
     const config = [{ name: 'confluent.value.schema.validation', value: 'false', operation: 'set' as const }]
     await client.admin.alterConfigs({ type: 'topic', name: 'orders' }, config)
-    await expect.poll(() => produceValues('orders', Buffer.from('{}'))).toBeNull()
+    await expect
+      .poll(() => client.admin.describeConfigs([{ type: 'topic', name: 'orders' }]))
+      .toMatchObject([
+        {
+          configs: expect.arrayContaining([
+            expect.objectContaining({ name: config[0]?.name, value: 'false' }),
+          ]),
+        },
+      ])
+    expect(await produceValues('orders', Buffer.from('{}'))).toBeNull()
   })
 
   it('uses the schema id in the record header, even if the value also starts with a schema id prefix', async () => {

@@ -167,11 +167,10 @@ describe('a broker with several log directories', () => {
     expect(cluster.nodesWithoutStorage.has(1)).toBe(false)
     breakDirectory(1, '/node-1')
     const partition = onlinePartitions?.[0] ?? 0
-    await cluster.until(async () => {
-      const { leaderId } = await cluster.partition('t', partition, 2)
-      await cluster.produce('t', batch('x'), { partition, broker: leaderId, acks: 1 }).catch(() => {})
-      return cluster.nodesWithoutStorage.has(1)
-    })
+    const { leaderId } = await cluster.partition('t', partition, 2)
+    const { errorCode } = await cluster.produce('t', batch('x'), { partition, broker: leaderId, acks: 1 })
+    expect(errorCode).toBe(leaderId === 1 ? STORAGE_ERROR : 0)
+    await cluster.until(() => cluster.nodesWithoutStorage.has(1))
   })
 
   it('takes a directory offline when the disk is full, unless it is the last online directory', async () => {

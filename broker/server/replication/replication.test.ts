@@ -12,6 +12,7 @@ import { splitBatches } from '../../protocol/record-batch.ts'
 import { decodeRecords } from '../../protocol/record-batch-records.ts'
 import { ClusterFixture } from '../../testing/cluster-fixture.ts'
 import { MemoryDisk } from '../../testing/memory-disk.ts'
+import { retryOn } from '../../testing/retry-on.ts'
 import { claimLogDirectory } from '../node/log-directory.ts'
 
 /** Short intervals, so that the tests take milliseconds instead of seconds. */
@@ -42,6 +43,13 @@ afterEach(async () => {
 const batchWithValue = (value: string) => ({
   records: [{ timestampMs: 1, key: null, value: Buffer.from(value) }],
 })
+
+/** Another broker can report a leader before the leader itself has learned of its election. */
+const produceToNewLeader = (fixture: ClusterFixture, value: string, broker: number) =>
+  retryOn(
+    ['NOT_LEADER_OR_FOLLOWER'],
+    async () => (await fixture.produce('orders', batchWithValue(value), { broker })).errorCode,
+  )
 
 async function fetchValuesFromBroker(
   fixture: ClusterFixture,
@@ -114,10 +122,7 @@ describe('replication', () => {
     await fixture.until(async () => [2, 3].includes((await fixture.partition('orders', 0, 2)).leaderId))
     const { leaderId, leaderEpoch } = await fixture.partition('orders', 0, 2)
     expect(leaderEpoch).toBeGreaterThan(0)
-    await fixture.until(
-      async () =>
-        (await fixture.produce('orders', batchWithValue('after'), { broker: leaderId })).errorCode === 0,
-    )
+    expect(await produceToNewLeader(fixture, 'after', leaderId)).toBe('NONE')
     fixture.reconnect(1)
     await fixture.until(async () => (await fetchSortedIsr(fixture, leaderId)).includes(1))
     await fixture.until(async () => (await fetchValuesFromBroker(fixture, 1)).length >= 2)
@@ -287,10 +292,7 @@ describe('replication', () => {
     for (const broker of [1, 2, 3]) {
       const { leaderId } = await fixture.partition('orders', 0, broker)
       const value = `before ${broker}`
-      await fixture.until(
-        async () =>
-          (await fixture.produce('orders', batchWithValue(value), { broker: leaderId })).errorCode === 0,
-      )
+      expect(await produceToNewLeader(fixture, value, leaderId)).toBe('NONE')
       sentValues.push(value)
       await fixture.restart(broker)
       await fixture.until(async () => (await fetchSortedIsr(fixture, broker)).join() === '1,2,3')

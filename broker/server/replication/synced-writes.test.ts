@@ -73,9 +73,12 @@ describe('a producer to a topic with flush.messages=1', () => {
     disk.isFullAt = () => true
     await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE, waitForBrokers: [] })
     const produce = async () => errorNameOf((await fixture.produce('orders', batchWithValue('a'))).errorCode)
-    await expect.poll(produce).toBe('KAFKA_STORAGE_ERROR')
+    const fetchError = async () => errorNameOf((await fixture.fetch('orders', 0)).errorCode)
+    await expect.poll(fetchError).toBe('KAFKA_STORAGE_ERROR')
+    expect(await produce()).toBe('KAFKA_STORAGE_ERROR')
     disk.isFullAt = () => false
-    await expect.poll(produce).toBe('NONE')
+    await expect.poll(fetchError).toBe('NONE')
+    expect(await produce()).toBe('NONE')
   })
 
   it('finds its records readable after an unclean shutdown, without another append', async () => {

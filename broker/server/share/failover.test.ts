@@ -62,9 +62,10 @@ async function acquireFromLeader(
     const broker = await requestLeaderId('work', 2)
     if (broker < 0) return false
     const member = await ShareMember.join(cluster, { groupId: GROUP, memberId, topicId, broker })
-    // The metadata might still list the stopped broker as the leader, in which case the fetch fails.
-    const { responses } = await member.fetch({ maxWaitMs: 500 }).catch(() => ({ responses: [] }))
+    const { responses } = await member.fetch({ maxWaitMs: 500 })
     const partition = responses[0]?.partitions[0]
+    // Broker 2 can report a leader before the leader itself has learned of its election.
+    expect(errorNameOf(partition?.errorCode ?? 0)).toBeOneOf(['NONE', 'NOT_LEADER_OR_FOLLOWER'])
     if (partition?.errorCode !== 0 || partition.acquiredRecords.length === 0) {
       member.disconnect()
       return false

@@ -10,6 +10,7 @@ import { txnOffsetCommit } from '../../protocol/generated/txn-offset-commit.ts'
 import { writeTxnMarkers } from '../../protocol/generated/write-txn-markers.ts'
 import { errorNameOf } from '../../protocol/kafka-error.ts'
 import type { ClusterFixture } from '../../testing/cluster-fixture.ts'
+import { COORDINATOR_NOT_READY, retryOn } from '../../testing/retry-on.ts'
 import {
   addPartitionToTxn,
   endTransaction,
@@ -180,13 +181,13 @@ describe('a transaction', () => {
     }
     await fixture.until(async () => (await fetchGroupOffset(false))?.errorCode === 0)
     for (const [round, isCommit] of [false, true].entries()) {
-      await fixture.until(async () => {
+      await expectAfterCompletion(fixture, async () => {
         const addOffsetsResponse = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
           api: addOffsetsToTxn,
           body: { transactionalId: TRANSACTIONAL_ID, ...producer, groupId: GROUP },
           version: 3,
         })
-        return errorNameOf(addOffsetsResponse.errorCode) === 'NONE'
+        return errorNameOf(addOffsetsResponse.errorCode)
       })
       const offsetsResponse = await sendToCoordinator(
         fixture,
@@ -224,15 +225,12 @@ describe('a transaction', () => {
     const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: null }]
     const topics = [{ name: 'orders', topicId, partitions }]
     const body = { transactionalId: TRANSACTIONAL_ID, groupId: GROUP, producerId, producerEpoch, topics }
-    const sendTxnOffsetCommit = async (version: number) => {
+    const sendTxnOffsetCommit = (version: number) => {
       const call = { api: txnOffsetCommit, body, version }
-      let errorName = ''
-      await fixture.until(async () => {
+      return retryOn(COORDINATOR_NOT_READY, async () => {
         const response = await sendToCoordinator(fixture, { key: GROUP, keyType: 0 }, call)
-        errorName = errorNameOf(response.topics[0]?.partitions[0]?.errorCode ?? -1)
-        return !errorName.includes('COORDINATOR') // Retry while the coordinator is still loading.
+        return response.topics[0]?.partitions[0]?.errorCode
       })
-      return errorName
     }
     expect(await sendTxnOffsetCommit(3)).toBe('INVALID_TXN_STATE')
     expect(await sendTxnOffsetCommit(4)).toBe('TRANSACTION_ABORTABLE')
@@ -300,8 +298,9 @@ describe('a transaction', () => {
       'CONCURRENT_TRANSACTIONS',
     )
     fixture.reconnect(ordersLeaderId)
-    await fixture.until(
-      async () => (await sendEndTxn(fixture, coordinatorId, nextProducer, false)).error === 'NONE',
+    await expectAfterCompletion(
+      fixture,
+      async () => (await sendEndTxn(fixture, coordinatorId, nextProducer, false)).error,
     )
   })
 
@@ -368,8 +367,11 @@ describe('a transaction', () => {
     })
     const producer = await initProducer(fixture)
     await fixture.until(
-      async () => (await sendEndTxn(fixture, 1, producer, false)).error === 'INVALID_PRODUCER_ID_MAPPING',
+      async () =>
+        (await fixture.call(listTransactions, { stateFilters: [], producerIdFilters: [] }, { version: 1 }))
+          .transactionStates.length === 0,
     )
+    expect((await sendEndTxn(fixture, 1, producer, false)).error).toBe('INVALID_PRODUCER_ID_MAPPING')
     expect(await initProducer(fixture)).toMatchObject({ errorCode: 0, producerEpoch: 0 })
   })
 

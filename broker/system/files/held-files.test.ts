@@ -11,6 +11,7 @@ it.each([
   ['linux', 'EPERM', false],
 ] as const)('on %s, a rename that fails once with %s is repeated: %s', async (platform, code, isRepeated) => {
   vi.spyOn(fs.promises, 'rename').mockResolvedValue().mockRejectedValueOnce({ code })
-  const [{ status }] = await Promise.allSettled([rename('a', 'b', platform)])
-  expect(status).toBe(isRepeated ? 'fulfilled' : 'rejected')
+  expect(await rename('a', 'b', platform).catch((error: unknown) => error)).toEqual(
+    isRepeated ? undefined : { code },
+  )
 })

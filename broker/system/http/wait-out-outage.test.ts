@@ -8,8 +8,8 @@ import { waitOutOutage } from './wait-out-outage.ts'
 it.each([
   [503, 6, 'done', 2],
   [429, 6, 'done', 2],
-  [503, 16, 'failed', 2],
-  [401, 6, 'failed', 0],
+  [503, 16, 'RangeError: wrapped', 2],
+  [401, 6, 'RangeError: wrapped', 0],
 ])('meets the status %i for %i minutes, and has then %s', async (status, minutes, outcome, reportCount) => {
   const clock = new ManualClock(0)
   const reasons: (string | null)[] = []
@@ -23,7 +23,7 @@ it.each([
     signal: new AbortController().signal,
     onWait: (reason: string | null) => reasons.push(reason),
   }
-  const result = waitOutOutage(attempt, options).catch(() => 'failed')
+  const result = waitOutOutage(attempt, options).catch(String)
   do {
     clock.advance(10_000)
     await new Promise(setImmediate)

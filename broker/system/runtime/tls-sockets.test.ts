@@ -53,7 +53,10 @@ describe('a trust store', () => {
     const trusting = { pem, trustedCertificates: issuer.certificate }
     const distrusting = { pem, trustedCertificates: otherChain.issuer.certificate }
     await expect(connect(trusting, distrusting)).rejects.toThrow(/does not trust|signature/)
-    expect(await connect(distrusting, trusting).catch(() => 'rejected')).toBe('rejected')
+    expect(await connect(distrusting, trusting).catch(({ name }) => name)).toBeOneOf([
+      'rejected',
+      'NetworkError',
+    ])
   })
 
   it('with only the issuing CA works for a schema registry', async () => {

@@ -49,7 +49,7 @@ describe('a schema that is inferred from record values', () => {
     expect(JSON.parse(avroCodec.decode(avroCodec.encode(valueText)))).toEqual(JSON.parse(valueText))
     const jsonCodec = openSchemaCodec(inferDraft('JSON'))
     expect(() => jsonCodec.encode('{"id":1,"total":2,"note":"a","items":[]}')).not.toThrow()
-    expect(() => jsonCodec.encode('{"id":"1","total":2,"note":"a","items":[]}')).toThrow()
+    expect(() => jsonCodec.encode('{"id":"1","total":2,"note":"a","items":[]}')).toThrow(/integer/)
   })
 
   it('has a type that keeps every digit', () => {

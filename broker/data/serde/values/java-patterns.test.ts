@@ -19,6 +19,8 @@ const OPERATIONS = {
   format: (pattern, text) =>
     compileTimePattern(pattern).format(Number(text), findTimeZone('America/New_York')),
 } satisfies Record<string, (pattern: string, text: string) => string>
+/** The refusals of patterns that Java accepts. */
+const KNOWN_LIMITS = /Loupe lacks|can be empty|read the group|by their week/
 type Case = readonly [operation: keyof typeof OPERATIONS, pattern: string, text: string]
 
 const ATOMS =
@@ -71,11 +73,15 @@ function generateCases(seed: number): Case[] {
   }).flat()
 }
 
-function apply([operation, pattern, text]: Case): string {
+/** Returns the result, or what `describeRefusal` makes of the error. */
+function apply(
+  [operation, pattern, text]: Case,
+  describeRefusal: (error: DataError) => string = () => 'refused',
+): string {
   try {
     return OPERATIONS[operation](pattern, text)
   } catch (error) {
-    if (error instanceof DataError) return 'refused'
+    if (error instanceof DataError) return describeRefusal(error)
     throw error
   }
 }
@@ -112,10 +118,11 @@ describe("Java's patterns", () => {
       .filter(({ loupe, java }) => loupe !== java)
     expect(
       differences
-        .filter(({ loupe }) => loupe !== 'refused')
+        .filter(({ item }) => !KNOWN_LIMITS.test(apply(item, String)))
         .slice(0, 20)
         .map((item) => JSON.stringify(item)),
     ).toEqual([])
+    // The limits must remain rare, or a refusal of every pattern would pass.
     expect(differences.length / cases.length).toBeLessThan(0.1)
   })
 })

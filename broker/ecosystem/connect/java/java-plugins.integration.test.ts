@@ -129,9 +129,11 @@ describe('Java plugins', {
       for (const [request, body, states, [starts, stops, connectorStarts]] of steps) {
         const options = { ...SOON, message: `${name}: ${request}` }
         // A real worker answers 409 during a rebalance.
+        let status = 0
         const send = async () =>
-          (await callConnect(url, request.replace(' ', ' /connectors/probe'), body)).status
-        await expect.poll(send, options).toBeLessThan(300)
+          (status = (await callConnect(url, request.replace(' ', ' /connectors/probe'), body)).status)
+        await expect.poll(send, options).not.toBe(409)
+        expect(status, options.message).toBeLessThan(300)
         Object.assign(counts, {
           starts: counts.starts + starts,
           stops: counts.stops + stops,

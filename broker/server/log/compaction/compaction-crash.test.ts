@@ -7,6 +7,7 @@ import {
   COMPACTED_LOG_CONFIG,
   compactNow,
   endTransaction,
+  ignoreKill,
   readBatches,
 } from '../../../testing/compaction-fixture.ts'
 import { openTestLog, TEST_LOG_DIRECTORY } from '../../../testing/log-fixture.ts'
@@ -133,7 +134,7 @@ describe('a log after a crash during compaction', () => {
     for (let killAt = 0; killAt < changeCount; killAt += 1) {
       const testLog = await createLog()
       testLog.disk.fileChangesUntilKill = killAt
-      await compactNow(testLog.log).catch(() => null)
+      await compactNow(testLog.log).catch(ignoreKill)
       await checkAfterCrash(testLog.disk.clone(), expected, `killed at change ${killAt}`)
       for (let seed = 0; seed < 4; seed += 1) {
         const crashedDisk = testLog.disk.afterPowerLoss(new SeededRandom(seed))
@@ -155,7 +156,7 @@ describe('a log after a crash during compaction', () => {
     for (let killAt = 0; killAt < byteCount; killAt += 37 * CASE_STEP) {
       const testLog = await createLog()
       testLog.disk.bytesUntilKill = killAt
-      await compactNow(testLog.log).catch(() => null)
+      await compactNow(testLog.log).catch(ignoreKill)
       await checkAfterCrash(testLog.disk.clone(), expected, `killed at byte ${killAt}`)
       await checkAfterCrash(
         testLog.disk.afterPowerLoss(new SeededRandom(killAt)),
@@ -175,14 +176,14 @@ describe('a log after a crash during compaction', () => {
     for (let firstKillAt = 0; firstKillAt < 60; firstKillAt += 1) {
       const testLog = await createLog()
       testLog.disk.fileChangesUntilKill = firstKillAt
-      await compactNow(testLog.log).catch(() => null)
+      await compactNow(testLog.log).catch(ignoreKill)
       for (let secondKillAt = 0; secondKillAt < 12; secondKillAt += 1) {
         const recoveryDisk = testLog.disk.clone()
         recoveryDisk.fileChangesUntilKill = secondKillAt
         try {
           openTestLog({ disk: recoveryDisk, config: CONFIG, recoveryPoint: expected.recoveryPoint })
-        } catch {
-          // Expected: the second crash can interrupt the recovery.
+        } catch (error) {
+          ignoreKill(error) // the second crash can interrupt the recovery
         }
         await checkAfterCrash(
           recoveryDisk.clone(),
@@ -201,7 +202,7 @@ describe('a log after a crash during compaction', () => {
       const logEndOffset = log.logEndOffset
       const rename = disk.rename.bind(disk)
       disk.rename = createFailingRename(rename, failAt)
-      await compactNow(log).catch(() => null)
+      await compactNow(log).catch(ignoreKill)
       disk.rename = rename
       try {
         expect(readCommittedValues(log)).toEqual(state)

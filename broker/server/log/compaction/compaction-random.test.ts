@@ -8,7 +8,12 @@ import { encodeMarkerBatch } from '../../../protocol/control-record.ts'
 import { encodeBatch } from '../../../protocol/record-batch-records.ts'
 import type { Int64 } from '../../../protocol/values/int64.ts'
 import { caseCount, listSeeds } from '../../../testing/case-counts.ts'
-import { COMPACTED_LOG_CONFIG, compactNow, readBatches } from '../../../testing/compaction-fixture.ts'
+import {
+  COMPACTED_LOG_CONFIG,
+  compactNow,
+  ignoreKill,
+  readBatches,
+} from '../../../testing/compaction-fixture.ts'
 import { openTestLog, TEST_LOG_DIRECTORY } from '../../../testing/log-fixture.ts'
 import { MemoryDisk } from '../../../testing/memory-disk.ts'
 import type { LogConfig } from '../../config/log-config.ts'
@@ -238,7 +243,7 @@ class RandomScenario {
     const { recoveryPoint } = this.log
     if (this.random.below(2) === 0) this.disk.fileChangesUntilKill = this.random.below(60)
     else this.disk.bytesUntilKill = this.random.below(1_500)
-    await compactNow(this.log, this.#createCompactionOptions(undefined)).catch(() => null)
+    await compactNow(this.log, this.#createCompactionOptions(undefined)).catch(ignoreKill)
     if (this.random.below(2) === 0) {
       this.disk = this.disk.clone()
       this.#reopen(false, logEndOffset)

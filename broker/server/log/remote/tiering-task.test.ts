@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../../base/clock.ts'
 import { SeededRandom } from '../../../base/random.ts'
-import { DiskError } from '../../../base/runtime/disk.ts'
 import { DAY_MS } from '../../../base/units.ts'
-import { KafkaError } from '../../../protocol/kafka-error.ts'
 import { splitBatches } from '../../../protocol/record-batch.ts'
 import { decodeRecords } from '../../../protocol/record-batch-records.ts'
 import { listSeeds } from '../../../testing/case-counts.ts'
+import { ignoreKill } from '../../../testing/compaction-fixture.ts'
 import { append, encodeTestBatch, openTestLog, readAll } from '../../../testing/log-fixture.ts'
 import { MemoryDisk } from '../../../testing/memory-disk.ts'
 import { MemoryObjectStore } from '../../../testing/memory-object-store.ts'
@@ -78,10 +77,6 @@ function createTier() {
     return log
   }
   return { clock, objects, store, open, runPass, read, follow }
-}
-
-function ignoreKill(error: unknown): void {
-  if (!(error instanceof DiskError || error instanceof KafkaError)) throw error
 }
 
 describe('the copy lag', () => {

@@ -91,11 +91,9 @@ it('reports the memory that is used to decompress a batch', async () => {
   const configs = new Map([['cleanup.policy', 'compact']])
   await client.admin.createTopics([{ name: 'zipped', partitionCount: 1, replicationFactor: 1, configs }])
   const producer = client.producer({ compression: 'gzip' })
-  const produceAndReadTemporaryMemory = async () => {
-    await producer.send({ topic: 'zipped', partition: 0, key: Buffer.from('k'), value: Buffer.alloc(5_000) })
-    return readMBean('kafka.network:type=RequestMetrics,request=Produce,name=TemporaryMemoryBytes/Max')
-  }
-  await expect.poll(produceAndReadTemporaryMemory, { timeout: scaleTimeout(20_000) }).toBe(5_010)
+  await producer.send({ topic: 'zipped', partition: 0, key: Buffer.from('k'), value: Buffer.alloc(5_000) })
+  const name = 'kafka.network:type=RequestMetrics,request=Produce,name=TemporaryMemoryBytes/Max'
+  await expect.poll(() => readMBean(name), { timeout: scaleTimeout(20_000) }).toBe(5_010)
 })
 
 it('pushes metrics to an OTLP collector', async () => {

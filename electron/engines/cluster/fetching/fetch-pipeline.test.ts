@@ -38,7 +38,7 @@ function openPipeline() {
         signal: new AbortController().signal,
         ...changes,
       })
-      .catch(() => 'failed')
+      .catch((error: unknown) => error)
   const listRequests = async () => {
     await nextTurn()
     await nextTurn()
@@ -75,7 +75,7 @@ it('gives up a request that nobody waits for, and sends those behind it again', 
   await listRequests()
   void fetch('b')
   controller.abort()
-  expect(await cancelled).toBe('failed')
+  expect(await cancelled).toBe(controller.signal.reason)
   expect(await listRequests()).toEqual(['a', 'b'])
   clock.advance(1_000)
   expect(await listRequests()).toEqual(['a', 'b', 'b'])

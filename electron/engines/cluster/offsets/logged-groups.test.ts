@@ -44,7 +44,9 @@ it.each(listSeeds(3))(
           if (offsets.length === 0) continue
           if (kind === 'plain') await admin.alterGroupOffsets(groupId, offsets)
           else if (kind === 'delete')
-            await admin.deleteGroupOffsets(groupId, offsets).catch(() => {}) // the group can be gone
+            await admin
+              .deleteGroupOffsets(groupId, offsets)
+              .catch((error: unknown) => expect(error).toMatchObject({ errorName: 'GROUP_ID_NOT_FOUND' }))
           else {
             await producer.begin()
             await producer.sendOffsets(offsets, {

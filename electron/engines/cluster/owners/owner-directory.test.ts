@@ -26,7 +26,7 @@ it('leaves no rejection unhandled if the cluster stops while its groups are list
   // The casts are safe, because a list without groups uses only these members.
   const directory = new OwnerDirectory({ ...sources, clock: systemRuntime.clock, signal } as never)
   const { list } = directory.withGroupOwners({ list: async () => ({ groups: [] }) } as never)
-  await Promise.allSettled([list({ connectionId: LOCAL_CONNECTION_ID }, { signal })])
+  expect(await list({ connectionId: LOCAL_CONNECTION_ID }, { signal })).toEqual({ groups: [] })
   await setImmediate()
   expect(rejections).toEqual([])
 })

@@ -47,7 +47,8 @@ describe('JsonScanner', () => {
           const mutationIndex = position % (json.length + 1)
           const text = `{"a":${json.slice(0, mutationIndex)}${replacement}${json.slice(mutationIndex + 1)}}`
           const parseAssertion = expect(() => JSON.parse(text))
-          if (new JsonScanner(emptyShape()).scan(Buffer.from(text)) === null) parseAssertion.toThrow()
+          if (new JsonScanner(emptyShape()).scan(Buffer.from(text)) === null)
+            parseAssertion.toThrow(SyntaxError)
           else parseAssertion.not.toThrow()
         },
       ),

@@ -1,0 +1,31 @@
+import { vi } from 'vitest'
+import { errorNameOf } from '../protocol/kafka-error.ts'
+import { WAIT_TIMEOUT_MS } from './time-limits.ts'
+
+type ErrorName = ReturnType<typeof errorNameOf>
+
+const RETRY_INTERVAL_MS = 10
+
+/** A coordinator returns these errors until it has loaded its partition. */
+export const COORDINATOR_NOT_READY: readonly ErrorName[] = [
+  'COORDINATOR_NOT_AVAILABLE',
+  'COORDINATOR_LOAD_IN_PROGRESS',
+  'NOT_COORDINATOR',
+]
+
+/**
+ * Repeats a request as a Kafka client does, but only after one of these errors. `send` returns the error code of the response.
+ * Returns the name of the first other outcome, which is `NONE` for a success.
+ */
+export function retryOn(
+  retriableErrors: readonly ErrorName[],
+  send: () => Promise<number | undefined>,
+): Promise<ErrorName> {
+  return vi.waitUntil(
+    async () => {
+      const errorName = errorNameOf((await send()) ?? -1)
+      return !retriableErrors.includes(errorName) && errorName
+    },
+    { timeout: WAIT_TIMEOUT_MS, interval: RETRY_INTERVAL_MS },
+  )
+}
