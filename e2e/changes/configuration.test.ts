@@ -189,8 +189,8 @@ it('counts an ACL that two roles of one plan share once', async () => {
 it('gives two users no common password because their names are alike', async () => {
   const user = (name: string) => resource('KafkaUser', name, { authentication: { type: 'scram-sha-512' } })
   expect((await plan(user('shop-api') + user('shop.api') + user('other'))).problems).toEqual([
-    expect.stringContaining('shop-api would get the password of shop.api'),
-    expect.stringContaining('shop.api would get the password of shop-api'),
+    expect.stringMatching(/shop-api .*password.* shop\.api/),
+    expect.stringMatching(/shop\.api .*password.* shop-api/),
   ])
 })
 
@@ -326,7 +326,7 @@ it('makes a local copy with all schema versions and the newest records, masked a
       { sourceId: LOCAL, connectionId: shop, scopes: [], recordCount: 0 },
       context,
     ),
-  ).rejects.toThrow('not a local cluster')
+  ).rejects.toMatchObject({ code: 'invalid-input', message: expect.stringContaining('local cluster') })
 })
 
 it('promotes with the version numbers and the replicas of the target, and deletes nothing', async () => {

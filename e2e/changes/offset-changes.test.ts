@@ -152,8 +152,8 @@ describe('a change that is only partly applied', () => {
     expect(result.partitions.map((row) => [row.topic, row.error])).toEqual([
       [topic, null],
       [topic, null],
-      [deletedTopic, 'Not changed: the partition was deleted after the plan was made.'],
-      [deletedTopic, 'Not changed: the partition was deleted after the plan was made.'],
+      [deletedTopic, expect.stringContaining('deleted')],
+      [deletedTopic, expect.stringContaining('deleted')],
     ])
     expect(fixture.activity.at(-1)?.error).toContain('2 of 4 partitions failed')
     expect(await readCommittedOffsets()).toMatchObject({ [`${topic}-0`]: 0, [`${topic}-1`]: 0 })
@@ -189,7 +189,10 @@ describe('an outdated reset plan', () => {
   it('changes no partition if another client has committed an offset', async () => {
     const partitions = await planReset({ type: 'earliest' })
     await fixture.client.admin.alterGroupOffsets(groupId, [{ topic, partition: 1, offset: 9 }])
-    await expect(apply(partitions)).rejects.toThrow(`The committed offset of ${topic}-1 changed to 9`)
+    await expect(apply(partitions)).rejects.toMatchObject({
+      code: 'broker-error',
+      message: expect.stringMatching(`${topic}-1 .* 9`),
+    })
     expect(await readCommittedOffsets()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: 9 })
   })
 
@@ -285,15 +288,10 @@ describe('a share group', () => {
     const { client, service, activity } = fixture
     const group = { connectionId, groupId: `workers${testCount}` }
     const startOffsets = [0, 1].map((partition) => ({ topic, partition, offset: 3 }))
-    // Retry, because the first request has to create the share coordinator's state topic.
-    await expect
-      .poll(() =>
-        client.admin.alterShareGroupOffsets(group.groupId, startOffsets).then(
-          (rows) => rows.every(({ error }) => error === null),
-          () => false,
-        ),
-      )
-      .toBe(true)
+    expect(await client.admin.alterShareGroupOffsets(group.groupId, startOffsets)).toMatchObject([
+      { error: null },
+      { error: null },
+    ])
     const readStartOffsets = async () =>
       (await client.admin.listShareGroupOffsets([group.groupId]))[0]?.partitions.map((row) => row.startOffset)
     const { snapshotId, partitions } = await service.deleteTopicOffsets({ ...group, topic }, callContext())

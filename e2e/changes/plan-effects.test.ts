@@ -119,7 +119,7 @@ it('shows both values for an undo after a later change, and lets the user overri
   await apply(setConfig('audit', 'retention.ms', '-1'))
   await commit('audit', 3)
   expect(await apply(...undos)).toMatchObject([
-    { error: 'audit has changed since then: retention.ms was set to 900000000, and is now -1.' },
+    { error: expect.stringMatching(/^audit .*retention\.ms .*900000000.* -1/) },
     { state: 'failed' },
   ])
   const previews = await preview(...undos)

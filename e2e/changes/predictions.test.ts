@@ -121,7 +121,7 @@ it('says that the first ACL of a topic locks others out, and that deleting it le
     resourceName: 'invoices',
   } as const
   const { stderr } = await dryRun('acls add --principal User:finance --operation Read --topic invoices')
-  expect(stderr).toContain('everyone may use the topic invoices now. The first ACL locks out')
+  expect(stderr).toMatch(/invoices.*locks out/)
   await grant(owner, 'finance', [['ALLOW', 'READ', 'TOPIC', 'invoices']])
   const second = await preview({ type: 'createAcl', acl: { ...acl, operation: 'WRITE' } })
   expect(second?.caveats).toEqual([])

@@ -111,7 +111,7 @@ const RISKY_CHANGES: Record<ClusterChange['type'], RiskyChange[] | null> = {
   deleteAcl: [
     {
       change: { type: 'deleteAcl', acl: { ...ACL, resourceType: 'GROUP', resourceName: '*' } },
-      warning: 'revokes access from User:ops, which may lock out this connection',
+      warning: 'revokes access from User:ops',
       command: 'acls remove --principal User:ops --operation Read --group *',
       yaml: userYaml('ops', [
         { resource: { type: 'cluster' }, operations: ['Create', 'Alter', 'AlterConfigs', 'Delete'] },
@@ -129,7 +129,7 @@ const RISKY_CHANGES: Record<ClusterChange['type'], RiskyChange[] | null> = {
   setPassword: [
     {
       change: { type: 'setPassword', user: 'ops', mechanism: 'SCRAM-SHA-512' },
-      warning: 'The old password still works with SCRAM-SHA-256',
+      warning: 'works with SCRAM-SHA-256',
       command: 'users set-password ops --mechanism SCRAM-SHA-512 --password-file FILE',
     },
   ],

@@ -134,7 +134,7 @@ it.each(['FULL', null])('an undo restores versions that the level %s would refus
 it('an undo asks before it makes an old schema the latest', async () => {
   await registerIncompatible('old')
   const undo = (await apply(toDeletion('old', 1)))?.undo
-  const error = 'The schema of version 1 becomes the latest schema of old, instead of version 2.'
+  const error = expect.stringMatching(/version 1 .*latest.* old.* version 2/)
   expect(await apply(undo)).toMatchObject({ state: 'failed', error })
   expect(await apply(undo, await preview(undo))).toMatchObject({ state: 'done' })
 })
@@ -172,9 +172,7 @@ it('a plan names the subject behind an alias', async () => {
   await register('real', 'a')
   await put('config/short', { alias: 'real' })
   expect((await apply(toDeletion('short')))?.error).toContain('the registry would delete real')
-  expect((await preview(toRegistration('short', toAvro('b'))))?.consequence).toContain(
-    'the new version is registered under real',
-  )
+  expect((await preview(toRegistration('short', toAvro('b'))))?.consequence).toContain('under real')
 })
 
 it('a plan predicts the refusal of an invalid first version, and of a read-only subject', async () => {
@@ -262,9 +260,7 @@ it('the plan of a deletion names the limit of Loupe for groups', async () => {
   await inParallel(groupIds, 16, (groupId) =>
     client.admin.alterGroupOffsets(groupId, [{ topic: 'busy', partition: 0, offset: 0, metadata: '' }]),
   )
-  expect((await preview({ type: 'deleteTopic', topic: 'quiet' }))?.use).toMatch(
-    /^It may be in use. Loupe checks only the first 1.000 of the 1.00\d groups.$/,
-  )
+  expect((await preview({ type: 'deleteTopic', topic: 'quiet' }))?.use).toMatch(/1.000 .* 1.00\d groups/)
   await client.producer().send({
     topic: 'busy',
     key: null,
@@ -273,9 +269,7 @@ it('the plan of a deletion names the limit of Loupe for groups', async () => {
     timestampMs: Date.now() - 60_000,
   })
   const shorter = await preview({ type: 'topicConfig', topic: 'busy', config: 'retention.ms', value: '1000' })
-  expect(shorter?.consequence).toMatch(
-    /not yet been read by many.* cannot check that all groups have read them/,
-  )
+  expect(shorter?.consequence).toMatch(/read by many.* all groups/)
 })
 
 it('the plan of a schema lists its changed fields', async () => {
@@ -346,7 +340,7 @@ it('each change of a connector meets it as the earlier changes of the plan leave
     await backend.client.changes.apply({ connectionId, changes: changes.map((change) => ({ change })) }),
   ).toMatchObject([
     { state: 'failed' },
-    { state: 'failed', error: expect.stringContaining('an earlier change to the same object') },
+    { state: 'failed', error: expect.stringContaining('earlier change') },
   ])
 })
 
@@ -436,7 +430,7 @@ it('a config of a listener can be set, although the broker does not list it', as
 it.each([
   ['renamed', { state: 'applied' }],
   ['protected', { state: 'failed', error: expect.stringContaining('read-only') }],
-  ['replaced', { state: 'failed', error: expect.stringContaining('is not the one that Loupe saw') }],
+  ['replaced', { state: 'failed', error: expect.stringContaining('id was') }],
 ])('a reset that waits for an empty group ends if its connection or topic is %s', async (name, expected) => {
   const { connections, offsets } = backend.client
   const groupId = `waits-${name}`

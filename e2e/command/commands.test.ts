@@ -189,9 +189,7 @@ describe('a command', () => {
       expect(help.stdout).toContain(flag)
       const invalidRun = runCommand('--brokers', 'many')
       expect(invalidRun).toMatchObject({ status: 2, stdout: '' })
-      expect(invalidRun.stderr).toBe(
-        'loupe: --brokers expects a whole number from 1 to 9, not "many". --help shows the flags.\n',
-      )
+      expect(invalidRun.stderr).toMatch(/^loupe: --brokers .*1 to 9.*"many".*--help.*\n$/)
     },
   )
 

@@ -246,11 +246,11 @@ describe('Kubernetes', skipUnless(BIN !== '', 'set LOUPE_KUBERNETES_BIN'), () =>
       clusters: [{ name: 'shop' }],
       problems: [
         expect.stringContaining('looked in kafka'),
-        'You do not have permission to list services in the namespace kafka.',
+        expect.stringMatching(/permission.* services .* kafka\b/),
       ],
     })
-    expect((await discoverClusters(scopeOf('limited', 'default'))).problems).toContain(
-      'You do not have permission to list kafkas in the namespace default.',
+    expect((await discoverClusters(scopeOf('limited', 'default'))).problems).toContainEqual(
+      expect.stringMatching(/permission.* kafkas .* default\b/),
     )
   })
 

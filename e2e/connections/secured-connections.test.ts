@@ -136,7 +136,7 @@ describe('a connection to a secured cluster', () => {
       return connections.client(id).metadata({})
     }
     await expect(logIn('5µs²')).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
-    await expect(logIn('6µs²')).rejects.toThrow('did not accept the credentials')
+    await expect(logIn('6µs²')).rejects.toMatchObject({ errorName: 'SASL_AUTHENTICATION_FAILED' })
   })
 
   it('works with a client certificate, which is stored as a secret', async () => {
@@ -175,12 +175,7 @@ describe('a connection to a secured cluster', () => {
       /does not trust.*ssl\.truststore\.location/,
     ],
     ['a missing trust store', { trustStore: '/no/ca.pem' }, null, /\/no\/ca\.pem does not exist/],
-    [
-      'a protocol without TLS',
-      { protocol: 'SASL_PLAINTEXT' },
-      null,
-      /might not use SASL, or might require TLS/,
-    ],
+    ['a protocol without TLS', { protocol: 'SASL_PLAINTEXT' }, null, /require TLS/],
     ['a missing user name', { username: '' }, null, /Fill in “User name”/],
     ['a device as the trust store', { trustStore: os.devNull }, null, /is not a PEM/],
   ] as const)('reports %s', async (name, overrides, password, expected) => {
@@ -194,7 +189,9 @@ describe('a connection to a secured cluster', () => {
     const id = await saveConnection('rejected', { security: scramSecurity(), secrets: { password: 'wrong' } })
     const state = await connections.service.retry({ connectionId: id }, context())
     expect(state).toMatchObject({ state: 'failed', nextCheckMs: null })
-    expect(() => connections.client(id)).toThrow(/did not accept the credentials/)
+    expect(() => connections.client(id)).toThrow(
+      expect.objectContaining({ code: 'not-connected', message: expect.stringContaining('credentials') }),
+    )
   })
 
   it('overrides an advertised address', async () => {
@@ -320,7 +317,10 @@ it('exports connections, and requires the passphrase to import their passwords',
   const importConnections = (content: string, passphrase = '') =>
     otherConnections.service.import({ text: content, passphrase, isPreview: false }, context())
   await expect(importConnections(text, 'wrong')).rejects.toThrow('passphrase is wrong')
-  await expect(importConnections('{}')).rejects.toThrow('not exported from Loupe')
+  await expect(importConnections('{}')).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringContaining('exported'),
+  })
   await importConnections(text, 'open')
   const connectionId = ConnectionId.parse(
     otherConnections.profiles().find(({ name }) => name === 'moved (2)')?.id,
@@ -396,7 +396,10 @@ describe('the schema registry of a secured cluster', () => {
       'Write permission',
     )
     await admin.createAcls([toAllowAcl('User:reader', ['WRITE', 'TOPIC', '_schemas'])])
-    await expect.poll(() => postSchema('subjects/a/versions')).toBe('ok')
+    await expect
+      .poll(() => tryRegistryRequest(registry, { method: 'DELETE', path: 'subjects/a' }))
+      .toContain('not found')
+    expect(await postSchema('subjects/a/versions')).toBe('ok')
   })
 })
 

@@ -169,7 +169,7 @@ describe('a token command', REQUIRES_LINUX, () => {
     const runs = Promise.allSettled([1, 2].map(() => runProgram(program, { maxBytes: 1 })))
     await expect.poll(() => prompts.list(), { timeout: scaleTimeout(15_000) }).toHaveLength(2)
     prompts.cancel(prompts.list()[0]?.id ?? '')
-    const message = 'token was cancelled. Retry the connection to log in'
+    const message = expect.stringMatching(/^token .*cancelled/)
     expect(await runs).toMatchObject([{ reason: { message } }, { reason: { message } }])
 
     install('token', `echo ${TOKEN}`)

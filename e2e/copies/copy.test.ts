@@ -117,9 +117,7 @@ describe('a copy between topics', () => {
       target: toLaptop('rules'),
     })
     expect(result.counts).toEqual({ read: 4, written: 1, filtered: 2, skipped: 1 })
-    expect(result.skipped).toEqual([
-      { partition: 0, offset: 2, reason: 'A rule changes a field, but the value is not JSON.' },
-    ])
+    expect(result.skipped).toEqual([{ partition: 0, offset: 2, reason: expect.stringContaining('not JSON') }])
     const [record] = (await readPartitions(laptop, 'rules')).flat()
     expect(String(record?.key)).not.toBe('42')
     expect(String(record?.value)).toBe(
@@ -374,9 +372,10 @@ describe('schemas', () => {
   it('refuses ids from a source without a registry, and a missing subject', async () => {
     const bareId = await fixture.connect('Bare', { bootstrap: clusters[0]?.bootstrap ?? '' })
     const target = { ...toLaptop('bare'), subject: 'misspelled' }
-    await expect(fixture.plan({ source: wholeTopic(bareId, 'payments'), target })).rejects.toThrow(
-      'the source has no schema registry',
-    )
+    await expect(fixture.plan({ source: wholeTopic(bareId, 'payments'), target })).rejects.toMatchObject({
+      code: 'refused',
+      message: expect.stringMatching(/source .*registry/),
+    })
     await expect(fixture.plan({ source: writeFile('bare.ndjson', '{"id":1}'), target })).rejects.toThrow(
       'no subject misspelled',
     )
@@ -458,7 +457,7 @@ describe('schemas', () => {
     })
     expect(await decodeAll('table')).toEqual(['{"id":7,"card":"4111"}'])
     expect(result.skipped).toMatchObject([
-      { offset: 3, reason: expect.stringContaining('does not match the schema of table-value near ⟦1.5⟧') },
+      { offset: 3, reason: expect.stringMatching(/table-value.*⟦1\.5⟧/) },
     ])
   })
 })

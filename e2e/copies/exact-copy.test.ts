@@ -505,7 +505,7 @@ it('needs only the rights of a consumer, and says what they do not show', async 
     expect(summary).toMatchObject({
       recordCount: 2,
       notes: [
-        expect.stringContaining('may not read the configs of orders'),
+        expect.stringContaining('configs of orders'),
         ...[1, 2].map(() => expect.stringContaining('read the subject orders-')),
         expect.stringContaining('can lack topics that billing reads'),
       ],

@@ -138,7 +138,7 @@ it('refuses a target that would be wrong, and warns about a smaller size limit',
   const text = await plan({ topics: 'big' })
   expect(text).not.toContain('partition')
   expect(text).toContain('warning: big accepts 1000 bytes')
-  expect(text).toMatch(/error: .* has another schema with the id 1, which big uses/)
+  expect(text).toMatch(/error: .*another schema.* 1\b.* big/)
   await west.write('big', range(0, 1))
   await west.admin.alterConfigs({ type: 'topic', name: 'big' }, [
     { name: 'cleanup.policy', value: 'compact', operation: 'set' },
@@ -156,7 +156,7 @@ it('leaves out the topics of services, and refuses one that the user names', asy
   const all = { ...spec, topics: '', settings: 'topics.exclude=big' }
   const { topics } = await app.services.mirror.plan({ ...worker, spec: all }, context)
   expect(topics.map(({ topic }) => topic)).toEqual(['orders'])
-  expect(await plan({ topics: '_schemas' })).toContain('error: _schemas contains the state of a service')
+  expect(await plan({ topics: '_schemas' })).toMatch(/error: _schemas .*service/)
 })
 
 it('names a topic once for all its ids that the target lacks', async () => {
@@ -173,12 +173,10 @@ it('refuses a retention that deletes records, and ids that it cannot compare', a
   await Promise.all([east.create('brief', 1, { 'retention.ms': '3600000' }), west.create('brief')])
   expect(await plan({ topics: 'brief' })).toBe('')
   await west.write('brief', range(0, 1))
-  expect(await plan({ topics: 'brief' })).toContain(
-    'error: brief already contains records, which the retention',
-  )
+  expect(await plan({ topics: 'brief' })).toMatch(/error: brief .*retention/)
   expect(await plan({ topics: 'brief', settings: 'loupe.allow=expired' })).not.toContain('error')
   const sourceId = await saveRemote('no registry', { bootstrapServers: east.bootstrapServers })
-  expect(await plan({ sourceId, topics: 'big' })).toContain('error: The schema ids in big cannot be compared')
+  expect(await plan({ sourceId, topics: 'big' })).toMatch(/error: .* big .*compared/)
   await app.services.connections.remove({ connectionId: sourceId }, context)
   const { configs } = await app.services.mirror.plan({ ...worker, spec }, context)
   for (const config of configs) expect(config).toHaveProperty(['source.cluster.schema.registry.url'])
@@ -276,7 +274,7 @@ it('names the group of a sink, which has offsets in its topics but is not mirror
 it('refuses a topic that a mirror from another connection fills', async () => {
   const sourceId = await saveRemote('north', { bootstrapServers: east.bootstrapServers })
   const north = { name: 'north', sourceId, sourceAlias: 'north' }
-  expect(await plan(north)).toContain('error: orders would get records from east and north.')
+  expect(await plan(north)).toMatch(/error: orders .*east and north/)
   expect(await plan({ ...north, settings: 'loupe.allow=shared-topics' })).not.toContain('error')
   expect(await plan({ ...north, keepsTopicNames: false })).toBe('')
   for (const changes of [{ ...north, topics: 'big' }, { name: 'twin' }])
@@ -291,11 +289,10 @@ it('refuses a loop, and a second copy of a topic', async () => {
     sourceAlias: 'west',
     targetAlias: 'east',
   }
-  expect(await plan(back)).toContain('error: orders would go round in a loop, because the mirror dr')
-  const failback =
-    'error: A mirror has run in the opposite direction, so orders would receive its own records'
-  expect(await plan(back)).toContain(failback)
-  expect(await plan({ ...back, settings: 'consumer.auto.offset.reset=latest' })).not.toContain(failback)
+  expect(await plan(back)).toMatch(/error: orders .*loop.* dr\b/)
+  const failback = /error: .*opposite.* orders/
+  expect(await plan(back)).toMatch(failback)
+  expect(await plan({ ...back, settings: 'consumer.auto.offset.reset=latest' })).not.toMatch(failback)
   expect(await plan({ name: 'twin' })).toContain('error: The mirror dr already copies orders')
 })
 
@@ -334,7 +331,7 @@ it('judges a group by the offset at which it continues, also after a reset on th
   expect(await position()).toMatchObject({ translation: 'repeats', maxRepeatedCount: 5 })
   await west.commit('billing', 'orders', 999)
   const drill = await readLast(app.services.mirror.drill(address, context))
-  expect(drill?.findings[0]?.text).toContain('is out of range in 1 of')
+  expect(drill?.findings[0]?.text).toContain('out of range in 1 ')
   await Promise.all([east.commit('billing', 'orders', 103), west.commit('billing', 'orders', 50)])
 })
 

@@ -159,15 +159,17 @@ describe('the collector', () => {
 
   it('reports an invalid, unreachable or slow endpoint', async () => {
     nextReply = { body: '<html>' }
-    await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toThrow(
-      'did not return a Jolokia response',
-    )
+    await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toMatchObject({
+      code: 'broker-error',
+      message: expect.stringContaining('Jolokia'),
+    })
     await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow('no Prometheus metrics')
     await expect(addEndpoint('x', 'prometheus', 'http://127.0.0.1:2')).rejects.toThrow('cannot be reached')
     nextReply = { body: 'up 1' }
-    await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow(
-      'did not recognize any Kafka metrics',
-    )
+    await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toMatchObject({
+      code: 'invalid-input',
+      message: expect.stringContaining('recognize'),
+    })
     nextReply = { body: Buffer.alloc(17 << 20) }
     await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toThrow('more than 16 MiB')
     nextReply = new Promise(() => {})

@@ -193,7 +193,7 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
     await waitForFailure('later', 'insert.mode=upsert')
     const { config } = await app.services.connect.describe({ ...local, connector: 'later' }, context)
     const { caveats } = await app.services.connect.export({ ...local, config }, context)
-    expect(JSON.stringify(caveats)).toMatch(/loupe\.recreated\.topics is ignored, so the table keeps/)
+    expect(JSON.stringify(caveats)).toMatch(/loupe\.recreated\.topics is ignored/)
   })
 
   it('refuses a sink without a table, and sends no secret of the worker for a preview', async () => {
@@ -218,8 +218,10 @@ describe('a new connector', skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not
     })
     const { changes } = app.services
     expect(await changes.preview({ ...local, changes: [save] }, context)).toMatchObject([{ problem: null }])
-    const results = await changes.apply({ ...local, changes: [{ change: save }] }, context).catch(String)
-    expect(JSON.stringify(results)).toContain('ofer does not exist')
+    const results = await changes.apply({ ...local, changes: [{ change: save }] }, context)
+    expect(results).toMatchObject([
+      { state: 'failed', error: expect.stringContaining('ofer does not exist') },
+    ])
   })
 
   it('refuses a table name with the dots of a captured topic', async () => {

@@ -183,7 +183,7 @@ describe('Run on Flink', () => {
     const { differences } = await translate(
       'SELECT shop, COUNT(*) FROM sales WINDOW TUMBLING (SIZE 1 MINUTE) GROUP BY shop EMIT CHANGES',
     )
-    expect(differences.join()).toMatch(/watermark, which stays 5 s behind.*late record.*24 hours/)
+    expect(differences.join()).toMatch(/watermark.* 5 s .*late.*24 hours/)
   })
 
   it('sends the password to the gateway, and shows it nowhere', async () => {

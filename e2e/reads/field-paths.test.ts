@@ -215,9 +215,7 @@ it('masks both rows of a change event, with values that its schema accepts', asy
   const { stderr } = await loupe(
     'copy customers customers.masked --mask email --hash balance --mask emial --allow unused-rules --yes',
   )
-  expect(stderr).toContain(
-    'No record in the sample has the field emial, so its rule changes nothing. Did you mean email?',
-  )
+  expect(stderr).toMatch(/emial.* email\?/)
   expect(stderr).toMatch(/No rule masks these fields: payload\./)
   expect(stderr).not.toMatch(/schema\.fields|No rule.*\.(email|balance)/)
   const rows = await search('customers.masked', 'balance exists')

@@ -214,7 +214,7 @@ it("writes the SQL of exists, missing and Jackson's times, and refuses a search 
       await queryOffsets(translate(filter)?.text.replace('SELECT *', 'SELECT _offset') ?? ''),
       filter,
     ).toEqual(offsets)
-  expect(translate('sku')).toEqual({ text: '', refusal: 'SQL cannot express the condition on "sku".' })
+  expect(translate('sku')).toEqual({ text: '', refusal: expect.stringContaining('"sku"') })
 })
 
 it('loads all fields of a wide value, and marks those of a longer one as unread', async () => {
@@ -264,7 +264,7 @@ it('prints a saved view and its file, and names a field that no record has', asy
       { connectionId: app.connectionId, view: { ...view, name: 'FULL tanks' }, replaces: null },
       CALL_CONTEXT,
     ),
-  ).rejects.toThrow('already has the view')
+  ).rejects.toMatchObject({ code: 'invalid-input', message: expect.stringContaining('already') })
   fs.copyFileSync(path.join(app.dataDirectory, 'views.json'), path.join(loupe.dataDirectory, 'views.json'))
   fs.writeFileSync(
     path.join(loupe.dataDirectory, 'view.json'),
@@ -275,7 +275,7 @@ it('prints a saved view and its file, and names a field that no record has', asy
     status: 0,
     stdout:
       'partition,offset,note,litres,gone\r\n0,3,"a,b",10,\r\n0,2,"",9007199254740992,\r\n0,0,\'=1,9007199254740993,\r\n',
-    stderr: expect.stringContaining('These view columns do not occur in any printed record: gone.'),
+    stderr: expect.stringMatching(/columns.*: gone\./),
   })
   expect(
     (await run('--view', 'view.json', '--format', 'raw', '--filter', 'note exists', '-n', '1')).stdout,

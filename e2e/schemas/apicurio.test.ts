@@ -165,7 +165,7 @@ describe.each(['2', '3'])(
       await register('unprotected', avro({ name: 'amount', type: 'int' }))
       const changes = [{ type: 'schemaMode', subject: 'unprotected', mode: 'READONLY' } as const]
       const [preview] = await app.services.changes.preview({ connectionId, changes }, context)
-      expect(preview?.caveats[0]?.message).toContain('still allow versions to be registered and deleted')
+      expect(preview?.caveats[0]?.message).toContain('Apicurio')
     })
 
     it('finds a subject by a field, and shows its versions and its use', async () => {

@@ -211,7 +211,7 @@ describe('payloads with a schema', () => {
     expect((await getRecord(3)).value.schema).toBeUndefined()
     expect((await getRecord(4)).value).toMatchObject({
       kind: 'binary',
-      undecodedReason: 'The schema registry has no schema with the id 4711.',
+      undecodedReason: expect.stringMatching(/no schema.* 4711/),
       schema: { key: 4_711, type: null },
     })
     expect((await getRecord(6)).value.schema).toMatchObject({ key: 1, isInHeader: true })
@@ -233,8 +233,7 @@ describe('payloads with a schema', () => {
     expect(() => encode(input('{"id":1,"amount":1.234}'))).toThrow(
       expect.objectContaining({
         code: 'invalid-input',
-        message:
-          'The text does not match the schema at amount. The number must have at most 2 digits after the decimal point.',
+        message: expect.stringMatching(/amount.* 2 digits/),
         detail: { start: 17, end: 22 },
       }),
     )

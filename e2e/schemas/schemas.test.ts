@@ -383,7 +383,7 @@ it('does not call a respelled schema the same version, because the registry woul
     {
       sameAsVersion: null,
       changes: [],
-      caveats: [{ message: expect.stringContaining('differs from version 1 only in spelling') }],
+      caveats: [{ code: 'hint', message: expect.stringMatching(/version 1 .*spelling/) }],
     },
   )
   await registerSchema(subject, toDraft('M'))

@@ -248,7 +248,7 @@ it('says so if a registry accepts rules and drops them', async () => {
     differences.map(({ change }) => change),
     vendor,
   )
-  expect(result?.error).toContain('has not kept these fields of dropped-value: ruleSet')
+  expect(result?.error).toContain('dropped-value: ruleSet')
   expect((await compare('dropped-value', LOCAL, vendor)).differences).toHaveLength(1)
 })
 
@@ -298,6 +298,6 @@ it('a local copy names a deleted version that becomes the latest, an open transa
   await producer.disconnect()
   const line = 'local-copy source --records 100 --only topic:aged --only schema:aged-value -y'
   expect((await loupe.call(line.split(' '))).stderr).toMatch(
-    /older than its retention.*open transaction in aged-0.*latest version of aged-value differs/s,
+    /retention.*transaction.* aged-0.*aged-value differs/s,
   )
 })

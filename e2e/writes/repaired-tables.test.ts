@@ -296,8 +296,8 @@ it.for([true, false])('deletes with the tombstones of a file, Avro: %s', TEST, a
   const topicTarget = { type: 'topic', connectionId, topic } as const
   const spec = CopySpec.parse({ source: { type: 'file', path: file }, target: topicTarget })
   const { caveats } = await services.copy.plan(spec, CALL_CONTEXT)
-  expect(caveats.map(({ message }) => message).join()).toMatch(
-    /several partitions or forms, so it gets [2-9] tombstones, in partition/,
+  expect(caveats).toContainEqual(
+    expect.objectContaining({ code: 'hint', message: expect.stringMatching(/[2-9] tombstones/) }),
   )
   if (spec.target.type !== 'topic') expect.fail('the target is a topic')
   const { id } = await services.copy.start({ ...spec, target: spec.target, connectionId }, CALL_CONTEXT)

@@ -53,8 +53,8 @@ it('warns that the old password stays valid for another mechanism', async () => 
 
 it('takes offsets from a file, names a mistyped group, and traces a key', async () => {
   await runJson('groups reset billing --from-file - --yes', '\ufeffTopic;Partition;Offset\r\norders;0;1\r\n')
-  expect((await run('groups reset billing --from-file - --yes', 'orders,7,1')).stderr).toContain(
-    'orders-7: The topic or partition does not exist',
+  expect((await run('groups reset billing --from-file - --yes', 'orders,7,1')).stderr).toMatch(
+    /orders-7: .*not exist/,
   )
   expect((await run('groups reset biling --topic orders --to 0 --dry-run')).stderr).toContain(
     'creates it. Did you mean billing?',
@@ -68,7 +68,9 @@ it('takes offsets from a file, names a mistyped group, and traces a key', async 
   await runJson('groups reset refunding --topic refunds:0 --to earliest --yes')
   expect(await run('trace r-1 --topic refunds')).toMatchObject({
     status: 0,
-    stderr: expect.stringContaining('unknown whether these groups have read the record: refunding.'),
+    caveats: expect.arrayContaining([
+      expect.objectContaining({ code: 'unknown', message: expect.stringContaining('refunding') }),
+    ]),
   })
   expect(await runJson('topics statistics orders')).toMatchObject({
     recordCount: 3,
@@ -92,7 +94,7 @@ it('leaves out an ordinary event with a newer record only with --only-newest', a
     sentCount: 0,
   })
   const { stdout, stderr } = await run('dead-letters send-back clicks-dlt --skip-outdated --yes')
-  expect(stderr).toContain('The key of 1 letter has a newer record in clicks (letter 0:0).')
+  expect(stderr).toMatch(/1 letter .*newer.* clicks \(letter 0:0\)/)
   expect(stdout).toMatch(/\b1\b/)
 })
 

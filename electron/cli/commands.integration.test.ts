@@ -280,7 +280,7 @@ it('shows the left-over offsets of a running group, and deletes only those', asy
   expect(await runJson('groups describe notifier')).toMatchObject({ leftOverTopics: ['refunds'] })
   expect(await run('groups delete notifier --topic refunds --topic shipments --yes')).toMatchObject({
     status: 1,
-    stderr: expect.stringMatching(/shipments: A member may still read.*Nothing was changed/),
+    stderr: expect.stringMatching(/shipments: .*member.*Nothing was changed/),
   })
   expect(await runJson('groups delete notifier --topic refunds --yes')).toEqual([
     { topic: 'refunds', partition: 0, previousOffset: 0, committedOffset: null, error: null },

@@ -114,7 +114,7 @@ it('names the line of what the cluster refuses, and the command for other replic
   expect(stderr).toMatch(/stdin:6: orders has 3 partitions/)
   expect(stderr).toMatch(/stdin:7: .*loupe balancer replication-factor 2 orders/)
   expect(stderr).toMatch(/stdin:9: .*Did you mean retention\.ms\?/)
-  expect(stderr).toMatch(/stdin:17: The schema of orders-value is not valid/)
+  expect(stderr).toMatch(/stdin:17: .*orders-value.* not valid/)
 })
 
 it('deletes only what is in a scope', async () => {
@@ -180,7 +180,7 @@ it('names the groups that have not read what a shorter retention deletes', async
   await run('groups reset behind --topic clicks --to earliest --yes')
   await run('groups reset done --topic clicks --to latest --yes')
   const { stderr } = await run('topics alter clicks --config retention.ms=1 --dry-run')
-  expect(stderr).toMatch(/Deletes up to 2 of 2 records now.* not yet been read by behind\./)
+  expect(stderr).toMatch(/2 of 2 records.* read by behind\./)
 })
 
 it('names a group without a commit in a partition that a shorter retention empties', async () => {
@@ -189,7 +189,8 @@ it('names a group without a commit in a partition that a shorter retention empti
   await run('groups reset stuck --topic views:0 --to latest --yes')
   await run('groups reset finished --topic views --to latest --yes')
   const { stderr } = await run('topics alter views --config retention.ms=1 --dry-run')
-  expect(stderr).toContain('remain longer. Some are in a partition that has no committed offset for stuck.')
+  expect(stderr).toContain('no committed offset for stuck.')
+  expect(stderr).not.toContain('read by')
 })
 
 it('says that a port which closes the connection can require a login', async () => {

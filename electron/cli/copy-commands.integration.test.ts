@@ -29,7 +29,7 @@ it('imports, copies and exports, and resumes after a bad line and after a kill',
   const stopped = await run(importLine)
   expect(stopped).toMatchObject({ status: 1, stderr: expect.stringContaining('Stopped at line 102') })
   const changed = await run(`${importLine} --mask name --resume ${resumeIdOf(stopped.stderr)}`)
-  expect(changed.stderr).toContain('keeps the rules that it started with')
+  expect(changed).toMatchObject({ status: 1, stderr: expect.stringContaining('changed rule') })
   const resumed = await run(`${importLine} --max-skipped 1 --resume ${resumeIdOf(stopped.stderr)}`)
   expect(JSON.parse(resumed.stdout)).toMatchObject([{ state: 'done', read: 500, written: 499, skipped: 1 }])
 
@@ -54,7 +54,7 @@ it('imports, copies and exports, and resumes after a bad line and after a kill',
     ),
   ).toMatchObject({
     status: 0,
-    stderr: expect.stringContaining('No record in the sample has the field mial'),
+    stderr: expect.stringContaining('field mial'),
   })
   expect(JSON.parse(fs.readFileSync(fileOf('out.json'), 'utf8'))).toMatchObject([
     { key: 7, value: { id: 7, name: '••••' }, headers: [{ key: 'by', value: 'me' }] },

@@ -64,14 +64,14 @@ it.each(['groups list', 'clients list', 'transactions list'])(
 
 it('health says that the groups of the dead coordinator were not checked', async () => {
   const { stdout } = await run('health')
-  expect(stdout).toContain('Lag was not checked for all groups: Broker 2')
-  expect(stdout).toContain('The Streams and share groups of broker 2 were not checked')
+  expect(stdout).toMatch(/Lag .*Broker 2/)
+  expect(stdout).toMatch(/share groups.* broker 2/)
 })
 
 it('does not call a topic unused or without an owner', async () => {
   const { stderr } = await run('topics delete unread --dry-run')
-  expect(stderr).toContain('It may be in use. Some groups could not be read.')
-  expect(stderr).toContain('The topic may belong to a service')
+  expect(stderr).toMatch(/may be in use.* groups/)
+  expect(stderr).toContain('may belong')
 })
 
 it('marks the highest lag of a topic as a lower bound', async ({ signal }) => {

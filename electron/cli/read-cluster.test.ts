@@ -21,5 +21,7 @@ it.each([
 })
 
 it.each(['-2h', 'P1M', 'P', 'PT'])('refuses the age %s', (text) =>
-  expect(() => parseResetTarget(text)).toThrow('is not a time'),
+  expect(() => parseResetTarget(text)).toThrow(
+    expect.objectContaining({ code: 'invalid-input', message: expect.stringContaining('not a time') }),
+  ),
 )

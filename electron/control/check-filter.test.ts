@@ -26,7 +26,9 @@ it.each([
   'voucher exists 5',
   ' ',
 ])('refuses "%s"', (filter) => {
-  expect(() => checkFilter(filter)).toThrow('is not a valid condition')
+  expect(() => checkFilter(filter)).toThrow(
+    expect.objectContaining({ code: 'invalid-input', message: expect.stringContaining('condition') }),
+  )
 })
 
 it.each([

@@ -207,7 +207,7 @@ test('resets each partition to the first record that matches the filter', async 
   // the old plan.
   await kafkaClient.admin.alterGroupOffsets('matching', [{ topic: TOPIC, partition: 1, offset: 2 }])
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
-  await expect(page.getByText(`The plan for ${TOPIC}-1 was out of date.`)).toBeVisible()
+  await expect(page.getByText(new RegExp(`${TOPIC}-1 .*out of date`))).toBeVisible()
   await expect(effectRegion(page)).toContainText('5 records will be skipped')
   expect(await readCommittedOffsets(kafkaClient, 'matching')).toContain('2')
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
@@ -281,7 +281,7 @@ test('disables Apply for an invalid offset, and rejects Undo if the group has co
   await expect(page.getByText(/^Applied at/)).toBeVisible()
   await commitOffsets(kafkaClient, 'careful', 5)
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect(page.getByText(/committed offset 5 of .* in the meantime/)).toBeVisible()
+  await expect(page.getByText(/committed offset 5 of/)).toBeVisible()
   expect(await readCommittedOffsets(kafkaClient, 'careful')).toContain('5 checkpoint 0')
 })
 

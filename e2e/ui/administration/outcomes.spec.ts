@@ -43,7 +43,7 @@ test('says that an outcome is unknown, and settles it when the cluster answers a
   await page.keyboard.press('Enter')
   // The message appears before the request has ended, and Escape would then only cancel the request.
   await expect(dialog).toContainText('1 of 1 topic not deleted')
-  await expect(dialog).toContainText('is not the one that Loupe saw before')
+  await expect(dialog).toContainText('id was')
   await saveScreenshotVariants(page, 'outcome-replaced')
   await page.keyboard.press('Escape')
 

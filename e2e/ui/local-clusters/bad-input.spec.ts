@@ -106,14 +106,12 @@ test('warns that listed records are from a deleted topic after a topic with the 
       await createTopic(client, { name: topic, partitionCount, values: [Buffer.from(value)] })
     }
     const grid = recordGrid(page, topic)
-    const recreatedAlert = page
-      .getByRole('alert')
-      .filter({ hasText: 'This topic was deleted and created again.' })
+    const recreatedAlert = page.getByRole('alert').filter({ hasText: 'created again' })
     await createTopic(client, { name: topic, values: [Buffer.from('first topic')] })
     await goToRoute(page, `#/c/local/topics/${topic}`)
     await expect(grid).toContainText('first topic')
     await recreateTopic('second topic', 3)
-    await expect(recreatedAlert).toContainText('The listed record is from the deleted topic.')
+    await expect(recreatedAlert).toContainText('listed record is')
     await recreatedAlert.getByRole('button', { name: 'Read the new topic' }).click()
     await expect(grid).toContainText('second topic')
     await expect(recreatedAlert).toBeHidden()

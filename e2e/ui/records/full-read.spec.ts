@@ -155,7 +155,7 @@ test('finds the late records of a time range', async ({ loupe: { page } }) => {
   await page.keyboard.press('/')
   await page.keyboard.type('hour > 2 h ago')
   await page.keyboard.press('Enter')
-  await expect(page.getByText('not in a form of time that Loupe knows')).toBeVisible()
+  await expect(page.getByText('form of time')).toBeVisible()
   await expect(page.getByText('the result is incomplete')).toBeVisible()
   await saveScreenshotVariants(page, 'unreadable-time')
 })

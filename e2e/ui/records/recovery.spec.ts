@@ -113,7 +113,7 @@ test('leaves out a dead letter whose key has a newer record', async ({ loupe: { 
     await producer.close()
   })
   await dialog.getByRole('button', { name: 'Send back' }).click()
-  await expect(dialog).toContainText('Nothing was written. Check the new plan.')
+  await expect(dialog).toContainText('new plan')
   await dialog.getByRole('checkbox', { name: 'Also send the 2 outdated records' }).check()
   await saveScreenshotVariants(page, 'send-back-changed')
   await dialog.getByRole('button', { name: 'Send back' }).click()

@@ -100,8 +100,8 @@ test('copies links to a record and a page, and opens them from the palette @elec
     [link.replace('0-3', '0-9'), 'The offset is outside the log'],
     [link.replace(/topicId=.*/, 'topicId=AAAAAAAAAAAAAAAAAAAAAQ'), 'created again'],
     [link.replace(/topics.*/, 'connect?url=other'), 'a Connect cluster that the connection'],
-    [`${link}&dialog=delete`, 'does not support the link parameter “dialog”'],
-    ['loupe://cluster/other/topics', 'No known connection leads to the cluster other'],
+    [`${link}&dialog=delete`, 'parameter “dialog”'],
+    ['loupe://cluster/other/topics', 'cluster other'],
   ] as const) {
     await openInPalette(page, text)
     await expect(page.locator('.shell-center > [role=alert]')).toContainText(message)

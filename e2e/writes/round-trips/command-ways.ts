@@ -37,10 +37,7 @@ export const COMMAND_WAYS: readonly Way[] = [
     sameness: 'bytes',
     takes: ({ kind }) => kind !== 'keys' && kind !== 'number',
     refuses: Object.fromEntries(
-      ['odd JSON', 'text', 'binary', 'JSON null', 'empty objects'].map((name) => [
-        name,
-        /cannot preserve null, empty or multi-line values/,
-      ]),
+      ['odd JSON', 'text', 'binary', 'JSON null', 'empty objects'].map((name) => [name, /cannot preserve/]),
     ),
     move: consumeAndProduce,
   },

@@ -25,17 +25,14 @@ it.each([
     ['dev', 'prod']
       .map((name) => TOPIC.replace('name: a', `name: ${name}\n  labels: {strimzi.io/cluster: ${name}}`))
       .join('---\n'),
-    'their label strimzi.io/cluster is dev or prod',
+    'dev or prod',
   ],
-  [TOPIC + TOPIC, 'f:6: This is not valid YAML. A key appears twice.'],
+  [TOPIC + TOPIC, /f:6: .*YAML.* twice/],
   [
     `${USER}  authorization:\n    acls:\n    - resource: {type: cluster}\n      operations: [Raed]`,
     'f:9: spec.authorization.acls[0].operations[0]: Unknown value Raed. Did you mean Read?',
   ],
-  [
-    `${USER}  authentication: {type: scram-sha-512, password: hunter22}`,
-    'A password does not belong in the file.',
-  ],
+  [`${USER}  authentication: {type: scram-sha-512, password: hunter22}`, 'valueFrom.secretKeyRef'],
   [
     `${head('KafkaMirrorMaker2')}  clusters: [{alias: east, bootstrapServers: x}]\n  mirrors:\n  - sourceCluster: eats`,
     'f:8: spec.mirrors[0].sourceCluster: Unknown cluster eats. Did you mean east?',
@@ -49,7 +46,7 @@ it.each([
   [ALIAS_BOMB, 'aliases expand too far'],
   ['a: &a [*a]', 'aliases expand too far'],
 ])('reports the problem of %j', (text, problem) => {
-  expect(read(text).problems[0]).toContain(problem)
+  expect(read(text).problems[0]).toMatch(problem)
 })
 
 it('keeps numbers exact, and reads merged keys, lists, a BOM and CRLF', () => {

@@ -151,8 +151,16 @@ describe('a descriptor set', () => {
 
   it('names a missing import, and refuses other files', async () => {
     const files = await read(base64(samples.setWithoutImports))
-    expect(() => openOwnCodec({ files, message: null })).toThrow('Add the imported file a/types.proto.')
+    expect(() => openOwnCodec({ files, message: null })).toThrow(
+      expect.objectContaining({
+        name: 'InvalidSchemaError',
+        message: expect.stringContaining('a/types.proto'),
+      }),
+    )
     for (const bytes of [set.subarray(0, -1), Buffer.from('\nsyntax = "proto3";'), hex('')])
-      await expect(read(bytes)).rejects.toThrow('trip.desc cannot be read as a descriptor set.')
+      await expect(read(bytes)).rejects.toMatchObject({
+        code: 'invalid-input',
+        message: expect.stringMatching(/^trip\.desc .*descriptor set/),
+      })
   })
 })

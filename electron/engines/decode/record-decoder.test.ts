@@ -79,7 +79,7 @@ describe('internal topics', () => {
 
   it('names an unknown record type', async () => {
     const { key } = await decode({ topic: '__consumer_offsets' }, [fromHex('0063000167')])
-    expect(key).toMatchObject({ reason: 'Loupe does not know the record type 99.' })
+    expect(key).toMatchObject({ reason: expect.stringContaining('type 99') })
   })
 })
 
@@ -182,7 +182,7 @@ describe('bytes that start like a schema id', () => {
     const record = [fromHex('0000018bcfe56800'), withSchemaFrame(4_711, Buffer.from('abcdef'))] as const
     expect(await decode({ topic: 'orders' }, record, schemas)).toMatchObject({
       key: null,
-      value: { reason: 'The schema registry has no schema with the id 4711.' },
+      value: { reason: expect.stringMatching(/no schema.* 4711/) },
     })
   })
 
@@ -198,7 +198,7 @@ describe('bytes that start like a schema id', () => {
     const { schemas, clock, schema } = createSchemas('"string"', [])
     schema.mockRejectedValueOnce(new AppError('broker-error', 'Too many requests.', { isRetriable: true }))
     expect(await schemas.load(1)).toMatchObject({
-      reason: 'Too many requests. Loupe waits 10 s before it asks again.',
+      reason: expect.stringMatching(/^Too many requests\..* 10 s/),
       cause: 'outage',
     })
     expect(schemas.find(2)).toMatchObject({ cause: 'outage' })

@@ -241,7 +241,10 @@ it('applies what makes a listener stricter, or keeps that listener closed', asyn
   const closed = await withTls({ KAFKA_LISTENER_NAME_IN_SSL_CIPHER_SUITES: 'TLS_AES_256_GCM_SHA384' })
   expect(closed.listeners.map(({ name }) => name)).toEqual(['OUT'])
   expect(closed.leftOut.join()).toMatch(/IN stays closed: Loupe cannot apply .*cipher.suites.*port 29092/)
-  await expect(withTls({ KAFKA_SSL_CIPHER_SUITES: 'x' })).rejects.toThrow('No listener for clients can open')
+  await expect(withTls({ KAFKA_SSL_CIPHER_SUITES: 'x' })).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringContaining('No listener'),
+  })
 })
 
 it("follows the images: Bitnami's prefix, and what a script exports before the start", async () => {
@@ -372,7 +375,10 @@ it('names an authorizer that only some brokers have', async () => {
 it.each(['"a\n    image: b', '[a,\n    image: b'])('refuses a value without an end: %j', async (value) => {
   const file = path.join(folder, 'broken.yaml')
   fs.writeFileSync(file, `services:\n  kafka:\n    command: ${value}\n`)
-  await expect(readDeployment({ kind: 'compose', paths: [file] }, {})).rejects.toThrow('is not valid YAML')
+  await expect(readDeployment({ kind: 'compose', paths: [file] }, {})).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringContaining('YAML'),
+  })
 })
 
 it('leaves every other service to Docker, and recognises the clients among them', async () => {

@@ -270,7 +270,10 @@ it('takes one cluster of a file that has two', async () => {
   expect(addressesOf(deployment)).toEqual(['localhost:9092'])
   expect(deployment.describe().leftOut.join()).toContain('b: it belongs to another cluster')
   expect(addressesOf(await compose(services, {}, { service: 'b' }))).toEqual(['localhost:9093'])
-  await expect(compose(services, {}, { service: 'c' })).rejects.toThrow('The brokers are: a, b')
+  await expect(compose(services, {}, { service: 'c' })).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringContaining('a, b'),
+  })
 })
 
 it('reads the server.properties of each node', async () => {
@@ -289,7 +292,7 @@ it.each([
   ['services: { db: { image: postgres } }', /no Kafka broker.*db \(postgres\)/],
   ['services: { a: { extends: a } }', /circle/],
   ['include: [compose.yaml]', /circle/],
-  ['include: [other.yaml]', /other.yaml cannot be read. It does not exist/],
+  ['include: [other.yaml]', /other.yaml .*not exist/],
   [
     stringify({ services: { kafka: broker({ KAFKA_ADVERTISED_LISTENERS: 'localhost:9092' }) } }),
     /NAME:\/\/HOST:PORT/,
@@ -299,7 +302,10 @@ it.each([
     /GSSAPI/,
   ],
 ])('names the cause for %j', async (text, cause) => {
-  await expect(read({ 'compose.yaml': text })).rejects.toThrow(cause)
+  await expect(read({ 'compose.yaml': text })).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringMatching(cause),
+  })
 })
 
 it('names the files that it has read in a folder, and the services of the brokers', async () => {
@@ -317,9 +323,12 @@ it('names the files that it has read in a folder, and the services of the broker
 it('distinguishes a folder without a Compose file from a file without a broker', async () => {
   const project = createTemporaryFolder()
   const readProject = () => readDeployment({ kind: 'compose', paths: [project] }, {})
-  await expect(readProject()).rejects.toThrow(
-    `The folder ${project} contains no Compose file. Loupe looked for compose.yaml, compose.yml, docker-compose.yml, docker-compose.yaml.`,
-  )
+  await expect(readProject()).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringMatching(
+      `${RegExp.escape(project)} .*compose.yaml, compose.yml, docker-compose.yml, docker-compose.yaml`,
+    ),
+  })
   fs.writeFileSync(path.join(project, 'compose.yml'), 'services: { db: { image: postgres } }')
   await expect(readProject()).rejects.toMatchObject({ code: 'invalid-input', detail: { hasNoBroker: true } })
 })

@@ -29,6 +29,6 @@ it.each([
     await new Promise((resolve) => setImmediate(resolve))
     clock.advance(500)
   }
-  const message = 'An open transaction in orders-0 holds back up to 3 records, which Loupe leaves out.'
+  const message = expect.stringMatching(/orders-0.* 3 records/)
   expect(await result).toEqual(Array(caveatCount).fill({ code: 'held-back', effect: 'incomplete', message }))
 })

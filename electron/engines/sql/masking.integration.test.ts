@@ -104,7 +104,10 @@ it.each([
   'SELECT count(*) FROM customers WHERE email = city',
   `SELECT count(*) ${ATTRIBUTES} WHERE a.value.stringValue = 'host-1'`,
 ])('refuses %s', async (text) => {
-  await expect(runMasked(text)).rejects.toThrow('Masking hides values of')
+  await expect(runMasked(text)).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringContaining('Masking'),
+  })
 })
 
 it('finds the records of a placeholder, which the user’s own masking does not share', async () => {

@@ -156,7 +156,10 @@ describe('a short name adds no column', () => {
     const last = leadingCount + columns.length
     for (const position of [1, last])
       expect(await select(position, 'id')).toEqual(await select(position, 'after.id'))
-    await expect(select(last + 1, 'id')).rejects.toThrow('would take the field id')
+    await expect(select(last + 1, 'id')).rejects.toMatchObject({
+      code: 'invalid-input',
+      message: expect.stringContaining('field id'),
+    })
   })
 })
 
@@ -223,7 +226,7 @@ it("names both meanings of a bare name in a subquery's condition", async () => {
         `SELECT id FROM customers_flat c WHERE EXISTS (FROM orders_changes o WHERE after.customer_id = ${name})`,
       )
     ).notes
-  expect(await notesOf('id')).toEqual(['In the subquery, id means o.id. For the outer table, write c.id.'])
+  expect(await notesOf('id')).toEqual([expect.stringMatching(/ o\.id.* c\.id/)])
   expect([await notesOf('c.id'), await notesOf('o.id')]).toEqual([[], []])
 })
 

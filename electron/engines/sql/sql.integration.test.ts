@@ -166,7 +166,7 @@ describe('reading topics', () => {
         ranges: [{ partition: 0, from: 0, to: 8 }],
         visit: () => (isDeleted ? null : recreateTopic()),
       }),
-    ).rejects.toThrow('deleted and created again')
+    ).rejects.toMatchObject({ code: 'not-found', message: expect.stringContaining('created again') })
   })
 
   it('exposes cluster metadata as tables', async () => {
@@ -368,7 +368,10 @@ describe('bad input', () => {
       `read_text('' || '${secretFile}')`,
       "'http://127.0.0.1:1/a.csv'",
     ])
-      await expect(app.run(`FROM ${table}`), table).rejects.toThrow('can only read files in')
+      await expect(app.run(`FROM ${table}`), table).rejects.toMatchObject({
+        code: 'invalid-input',
+        message: expect.stringContaining('files in'),
+      })
   })
 
   const ENDLESS_QUERY = 'SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b'

@@ -54,6 +54,8 @@ it('reads a properties file that is not UTF-8 as Java does', () => {
 })
 
 it('names the line of a JSON error, and does not quote the text', () => {
-  expect(() => parseJsonFile('{\n"password": "made-up",\n}')).toThrow('not valid JSON in line 3.')
+  expect(() => parseJsonFile('{\n"password": "made-up",\n}')).toThrow(
+    expect.objectContaining({ code: 'invalid-input', message: expect.stringContaining('line 3') }),
+  )
   expect(() => parseJsonFile('{"password": made-up}')).toThrow(/^(?!.*made-up)/)
 })

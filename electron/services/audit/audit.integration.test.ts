@@ -358,16 +358,20 @@ describe('bad rules', () => {
   })
 
   it.each([
-    ['id=1', /[.]out has no field id. Its values are plain text/],
-    ['{"ref":1}', /[.]out has no field id. Its fields include ref[.]/],
+    ['id=1', /[.]out .*field id.* plain text/],
+    ['{"ref":1}', /[.]out .*field id.* ref[.]/],
   ])('names the topic whose value %s lacks the field', async (output, message) => {
-    await expect(audit(await prepare({ inputs: withIds(1), outputs: [output] }))).rejects.toThrow(message)
+    await expect(audit(await prepare({ inputs: withIds(1), outputs: [output] }))).rejects.toMatchObject({
+      code: 'invalid-input',
+      message: expect.stringMatching(message),
+    })
   })
 
   it('names a missing topic', async () => {
-    await expect(audit({ from: ['nowhere'], to: ['nothing'] })).rejects.toThrow(
-      'The topic nowhere does not exist.',
-    )
+    await expect(audit({ from: ['nowhere'], to: ['nothing'] })).rejects.toMatchObject({
+      code: 'not-found',
+      message: expect.stringContaining('nowhere'),
+    })
   })
 })
 

@@ -67,9 +67,10 @@ describe('changes', () => {
       { connectionId: unprotectedConnectionId, changes },
       context(),
     )
-    expect(result?.error).toBe(
-      'Topic deleted does not exist, so its config cannot be changed. It may have been deleted.',
-    )
+    expect(result).toMatchObject({
+      state: 'failed',
+      error: expect.stringMatching(/^Topic deleted .*not exist/),
+    })
   })
 
   it('are previewed with the current value, the consequence and the CLI command', async () => {
@@ -110,11 +111,13 @@ describe('changes', () => {
     expect(activityEntries).toMatchObject([
       { action: 'Change config', before: 'retention.ms=604800000', after: 'retention.ms=60000', error: null },
     ])
+    const outdated = retentionChangeFor(topic, '70000')
     await expect
-      .poll(() => apply(retentionChangeFor(topic, '70000'), '604800000'))
-      .toMatchObject([
-        { state: 'failed', error: expect.stringContaining('Changed by another user to 60000') },
-      ])
+      .poll(() => service.preview({ connectionId: unprotectedConnectionId, changes: [outdated] }, context()))
+      .toMatchObject([{ before: '60000' }])
+    expect(await apply(outdated, '604800000')).toMatchObject([
+      { state: 'failed', isOutdated: true, error: expect.stringContaining('60000') },
+    ])
     const [undoResult] = await apply(retentionChangeFor(topic, null))
     expect(undoResult).toMatchObject({ state: 'done', undo: retentionChangeFor(topic, '60000') })
   })

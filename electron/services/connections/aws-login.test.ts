@@ -117,7 +117,7 @@ describe('AWS_MSK_IAM', () => {
     aws.settings.stsStatus = status
     await expect(logIn({ username: 'TYPED', awsRoleArn: ROLE })).rejects.toMatchObject({
       code,
-      message: `Loupe got no credentials for the role ${ROLE} with the access key TYPED: ${reason}`,
+      message: expect.stringMatching(`${ROLE} .*TYPED: ${RegExp.escape(reason)}$`),
     })
   })
 })

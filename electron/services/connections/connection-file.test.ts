@@ -25,7 +25,7 @@ it('reads a file with a byte order mark and Windows line ends', async () => {
 it.each([
   [fileWith({ environment: 'Staging' }), /Connection 2, field environment: .*"staging"/],
   [fileWith({ guard: undefined }), 'Connection 2, field guard: It is missing.'],
-  [fileWith({ bootstrapServers: 'b1' }), 'field bootstrapServers: Enter the bootstrap servers as host:port'],
+  [fileWith({ bootstrapServers: 'b1' }), /field bootstrapServers: .*host:port/],
   [fileWith({ security: { ...NO_CONNECTION_SECURITY, protocol: 'TLS' } }), 'field security.protocol:'],
   [fileWith({ securty: {} }), /Connection 2: .*"securty"/],
   [fileWith({}).replace('"ask"', '"ask",'), 'not valid JSON in line 9'],

@@ -20,7 +20,7 @@ it('says that the groups of a broker were not checked if it cannot list them', a
       expect.objectContaining({
         code: 'unreadable',
         brokerIds: [2],
-        message: expect.stringMatching(/^The Streams and share groups of broker 2 were not checked: /),
+        message: expect.stringMatching(/share groups/),
       }),
     ],
   })

@@ -31,7 +31,10 @@ function cancelRestart() {
 it('does not start a worker whose restart was cancelled', async () => {
   const { stopped, paths, answer } = cancelRestart()
   stopped.resolve()
-  await expect(answer).rejects.toThrow('stopped, and not started again')
+  await expect(answer).rejects.toMatchObject({
+    code: 'broker-error',
+    message: expect.stringContaining('not started'),
+  })
   expect(paths).toEqual(['loupe/java/stop'])
 })
 

@@ -106,7 +106,12 @@ it('rejects a new job while `MAX_RUNNING_JOBS` jobs are running, and stops all j
       signal.addEventListener('abort', () => reject(signal.reason))
     })
   for (let count = 0; count < MAX_RUNNING_JOBS; count += 1) jobManager.start({ ...spec, run })
-  expect(() => jobManager.start({ ...spec, run })).toThrow(`At most ${MAX_RUNNING_JOBS} jobs`)
+  expect(() => jobManager.start({ ...spec, run })).toThrow(
+    expect.objectContaining({
+      code: 'invalid-input',
+      message: expect.stringMatching(`${MAX_RUNNING_JOBS} jobs`),
+    }),
+  )
   await jobManager.dispose()
   expect((await nextJobList()).every(({ state }) => state === 'stopped')).toBe(true)
 })

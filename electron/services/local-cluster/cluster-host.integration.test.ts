@@ -108,7 +108,10 @@ describe('the local cluster', () => {
     await host.start()
     await host.stop()
     await host.start(1)
-    await Promise.all([expect(host.actions.addBroker()).rejects.toThrow(), host.actions.act(2, 'kill')])
+    await Promise.all([
+      expect(host.actions.addBroker()).rejects.toMatchObject({ code: 'cluster-error' }),
+      host.actions.act(2, 'kill'),
+    ])
     expect(host.cluster?.directory.nodeIds()).toEqual([1, 2, CONTROLLER_ID])
   })
 
@@ -159,6 +162,8 @@ describe('the local cluster', () => {
     await expect.poll(() => rollingRestarts.latestRestart?.state).toBe('cancelled')
     expect(rollingRestarts.latestRestart?.doneCount).toBe(0)
     await host.actions.act(1, 'stop')
-    expect(() => rollingRestarts.start()).toThrow('possible only while all brokers are running')
+    expect(() => rollingRestarts.start()).toThrow(
+      expect.objectContaining({ code: 'cluster-error', message: expect.stringContaining('all brokers') }),
+    )
   })
 })

@@ -65,7 +65,10 @@ it('opens and closes the listener for containers, and keeps the cluster', async 
     containers: { bootstrap: expect.stringMatching(/^host\.docker\.internal:[1-9]\d+$/) },
   })
   // This address is reserved for documentation, so no machine has it.
-  await expect(host.setContainerAccess('203.0.113.1')).rejects.toThrow('is not an address of this machine')
+  await expect(host.setContainerAccess('203.0.113.1')).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringContaining('203.0.113.1'),
+  })
   expect(host.status()).toMatchObject({ state: 'running', error: null })
   await host.setContainerAccess(null)
   expect(host.status()).toMatchObject({ clusterId, state: 'running', containers: null })

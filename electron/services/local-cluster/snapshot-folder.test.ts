@@ -42,7 +42,10 @@ it('does not begin a copy that would fill the disk', async () => {
   vi.spyOn(fs.promises, 'statfs').mockResolvedValue(
     Object.assign(fs.statfsSync(root), { bavail: 5, bsize: 1_000_000 }),
   )
-  await expect(save('second')).rejects.toThrow('The disk has 5 MB free')
+  await expect(save('second')).rejects.toMatchObject({
+    code: 'cluster-error',
+    message: expect.stringContaining('5 MB'),
+  })
   expect(fs.readdirSync(inRoot('snapshots'))).toEqual([firstId()])
 })
 

@@ -22,9 +22,10 @@ it('copies schemas with their ids and references, and refuses an id that is take
     ...record('Order', 'Money'),
     references: [{ name: 'Money', subject: 'money', version: 1 }],
   })
-  await expect(copySchemas([id, taken.id], { source, target }, systemRuntime)).rejects.toThrow(
-    'with the id 1. Nothing was copied.',
-  )
+  await expect(copySchemas([id, taken.id], { source, target }, systemRuntime)).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringContaining('id 1.'),
+  })
   expect(await copySchemas([id], { source, target }, systemRuntime)).toEqual({
     versionCount: 2,
     caveats: [],

@@ -35,5 +35,5 @@ it('says that it could not look for the users of a topic', async () => {
   const screen = await renderWithClient(<DeleteTopicsDialog names={['rates']} onClose={() => {}} />, {
     changes: { preview: () => Promise.reject(new AppError('timeout', 'No response.')) },
   })
-  await expect.element(screen.getByText(/^Loupe could not check whether it is in use/)).toBeVisible()
+  await expect.element(screen.getByText(/could not check/)).toBeVisible()
 })

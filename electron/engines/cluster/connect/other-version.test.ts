@@ -13,8 +13,9 @@ it('blames the version only if a route of Loupe answers in another form', async 
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const client = new ConnectClient({ url, authorization: null }, new AbortController().signal)
   const Reply = z.object({ converters: z.object({}) })
-  await expect(client.request(Reply, { path: 'loupe/worker' })).rejects.toThrow(
-    `The worker at ${url} belongs to another version of Loupe`,
-  )
+  await expect(client.request(Reply, { path: 'loupe/worker' })).rejects.toMatchObject({
+    code: 'unsupported',
+    message: expect.stringMatching(`${url} .*version`),
+  })
   await expect(client.request(Reply, { path: 'connectors' })).rejects.toThrow('Check the URL')
 })

@@ -44,15 +44,14 @@ describe('a table', () => {
       { key: '7', value: 'hi', timestampMs: Date.UTC(2024, 2, 4, 9) },
       { problem: expect.stringContaining('spreadsheet has rounded') },
     ])
-    await expect(read('map.csv', content, { columns: { key: 'sku' } })).rejects.toThrow(
-      'It has Id, Sent At, Text.',
-    )
+    await expect(read('map.csv', content, { columns: { key: 'sku' } })).rejects.toMatchObject({
+      code: 'invalid-input',
+      message: expect.stringContaining('Id, Sent At, Text'),
+    })
   })
 
   it('says why a column of numbers is text', async () => {
-    expect((await read('prices.csv', 'a,price\nx,1.5\ny,n/a\nz,3\n')).notes).toContain(
-      'price is read as text, because line 3',
-    )
+    expect((await read('prices.csv', 'a,price\nx,1.5\ny,n/a\nz,3\n')).notes).toMatch(/price .*text.* line 3/)
   })
 
   it('names the line of a wide row, of an open quote and of a truncated end', async () => {
@@ -175,7 +174,10 @@ it('reads plain lines, and names the cause for files that it cannot read', async
   })
   expect((await read('empty.csv', '')).rows).toEqual([])
   await expect(read('book.csv', Buffer.from('PK\x03\x04\x14\0\0'))).rejects.toThrow('workbook')
-  await expect(read('cut.parquet', 'PAR1 and nothing more')).rejects.toThrow('not a complete Parquet file')
+  await expect(read('cut.parquet', 'PAR1 and nothing more')).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringContaining('Parquet'),
+  })
 })
 
 it.each(['TIMESTAMP_NS', 'TIMESTAMPTZ_NS'])(
@@ -207,7 +209,7 @@ it('refuses a wide decimal of a Parquet file, or says that it is rounded', async
     choices: [{ value: 'unreadable' }],
   })
   const { notes } = await read('wide.parquet', createPyarrowParquet())
-  expect(notes).toContain('The decimal column d can have more than 38 digits')
+  expect(notes).toMatch(/column d .* 38 digits/)
 })
 
 it('keeps the bytes inside the nested values of a Parquet file', async () => {
@@ -250,7 +252,7 @@ describe('nothing is lost without a note:', () => {
     ['_headers,a\n"{""h#1"":1}",1\n', '{"a":1}', /repeated header/],
     ['key,value,payload,broker\nk,v,x,Lee\n', 'v', /Left out: payload, broker/],
     ['key,value,valueEncoding\nk,6869,hex\n', 'hi', /^$/],
-    ['topic,partition,offset,value\na,0,0,v\nb,0,0,w\n', 'v', /^The file has records of several topics/],
+    ['topic,partition,offset,value\na,0,0,v\nb,0,0,w\n', 'v', /several topics/],
     ['_key,a\nk,1\n', '{"a":1}', /^$/],
     ['id,n\na,1.200\n', '{"id":"a","n":1.200}', /^$/],
     ['id,n\n1.23457E+15,a\n', '{"id":1.23457E+15,"n":"a"}', /has rounded/],
@@ -423,14 +425,20 @@ describe('a binary file', () => {
     ['workbook', sample('openpyxl.xlsx')],
   ])('is refused as a truncated %s', async (kind, content) => {
     for (const end of [9, content.length >> 1, -1])
-      await expect(read('input', content.subarray(0, end))).rejects.toThrow(`truncated or damaged ${kind}`)
+      await expect(read('input', content.subarray(0, end))).rejects.toMatchObject({
+        code: 'invalid-input',
+        message: expect.stringMatching(`damaged ${kind}`),
+      })
   })
 
   it('is refused if it unpacks too far, or has an unknown codec', async () => {
     const workbook = sample('openpyxl.xlsx')
     const sizePosition = workbook.lastIndexOf('xl/worksheets/sheet1.xml') - 22
     workbook.writeUInt32LE(3e9, sizePosition)
-    await expect(read('input', workbook)).rejects.toThrow('the limit is 1024 MiB')
+    await expect(read('input', workbook)).rejects.toMatchObject({
+      code: 'invalid-input',
+      message: expect.stringContaining('1024 MiB'),
+    })
     workbook.writeUInt32LE(10, sizePosition)
     await expect(read('input', workbook)).rejects.toThrow('damaged workbook')
     const member = gzipSync(Buffer.alloc(1 << 20))

@@ -22,7 +22,10 @@ it('drops what was written after the last commit, and continues from there', asy
   await resumed.write(['2'], String)
   await resumed.finish()
   expect(JSON.parse(fs.readFileSync(target.path, 'utf8'))).toEqual([1, 2])
-  await expect(openFileWriter(target, { start, convert: String })).rejects.toThrow('was removed or shortened')
+  await expect(openFileWriter(target, { start, convert: String })).rejects.toMatchObject({
+    code: 'not-found',
+    message: expect.stringContaining('shortened'),
+  })
 })
 
 it('separates with tabs, and quotes a cell that contains one', async () => {
@@ -43,6 +46,6 @@ it('separates with tabs, and quotes a cell that contains one', async () => {
 
 it('names a full disk', () => {
   expect(toFileError({ code: 'ENOSPC' }, '/a.csv', 'written')).toMatchObject({
-    message: '/a.csv cannot be written. The disk is full.',
+    message: expect.stringMatching(/^\/a\.csv .*written.* full/),
   })
 })

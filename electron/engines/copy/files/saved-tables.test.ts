@@ -173,14 +173,18 @@ describe('empty rows', () => {
     ['item,city\na,Rome\n\nid,name\no-1,Jo\n', 4],
     [`item,price\n${`${'a'.repeat(999)},1\n`.repeat(1_100)}\norder,qty\no-1,2\n`, 1_103],
   ])('before a second table are refused (%#)', async (content, line) => {
-    await expect(read('a.csv', content)).rejects.toThrow(
-      `Line ${line} looks like the header of a second table`,
-    )
+    await expect(read('a.csv', content)).rejects.toMatchObject({
+      code: 'invalid-input',
+      message: expect.stringMatching(`^Line ${line} .*second table`),
+    })
   })
 
   it('before a second table of a sheet are refused', async () => {
     const rows = [['item', 'price'], ['a', 1], [], ['order', 'qty'], ['o-1', 2]]
-    await expect(read('a.xlsx', createWorkbook([rows]))).rejects.toThrow('Line 4 looks like the header')
+    await expect(read('a.xlsx', createWorkbook([rows]))).rejects.toMatchObject({
+      code: 'invalid-input',
+      message: expect.stringMatching(/Line 4 .*header/),
+    })
   })
 
   it.each([

@@ -347,7 +347,7 @@ describe('a JavaScript condition', () => {
   it.each([
     ['value.total >', /cannot be read/],
     ['(offset + 1).trim()', /: .\(\.{3}\)\.trim is not/],
-    ['value.none.deeper', /failed in partition 3 at offset 0: .*undefined.*\.$/],
+    ['value.none.deeper', /partition 3.* offset 0: .*undefined.*\.$/],
     ["import('node:fs')", /cannot use import/],
     ['v => v.total > 1000', /only the body/],
     ['function test(v) { return v.total > 1000 }', /only the body/],
@@ -358,9 +358,11 @@ describe('a JavaScript condition', () => {
     ['key === 9007199254740993n', /are text/],
     ['offset > 0 && (key === 9007199254740993 || 9007199254740995 === key)', /are text/],
     ['headers.id !== 9007199254740993', /are text/],
-    ["Function('return process')()", /failed in partition 3 at offset 0/],
+    ["Function('return process')()", /failed.* 3.* offset 0/],
   ])('throws a descriptive error if it is invalid or fails: %s', (predicate, message) => {
-    expect(() => matchingOffsets({ predicate })).toThrow(message)
+    expect(() => matchingOffsets({ predicate })).toThrow(
+      expect.objectContaining({ code: 'invalid-input', message: expect.stringMatching(message) }),
+    )
   })
 
   it('cannot access the globals of the host process', () => {

@@ -281,9 +281,7 @@ it('reports a condition that hangs, and ends the real thread that hangs in it to
   }
   const predicate = 'while (partition === 0 && offset > 1490); return false'
   expect(await search({ ...topic, fetchBatches }, { predicate }, { spareThreads })).toEqual({
-    error: expect.stringContaining(
-      'did not finish within 2 s. It was testing the record in partition 0 at offset 149',
-    ),
+    error: expect.stringMatching(/2 s.*partition 0.* offset 149/),
   })
   expect(await whenEnded).toBeNull()
   expect(spareThreads.freeCount).toBe(1)

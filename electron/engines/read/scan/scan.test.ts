@@ -159,7 +159,7 @@ describe('a scan over several partitions', () => {
   it('fails if the start position is a group without committed offsets', async () => {
     await expect(
       runScan(createFakeClient(createPartitions()), { from: { type: 'group', groupId: 'nope' } }),
-    ).rejects.toThrow('Group nope has no committed offsets for t.')
+    ).rejects.toMatchObject({ code: 'invalid-input', message: expect.stringContaining('nope') })
   })
 
   it('keeps the offset order of a partition if its timestamps decrease', async () => {
@@ -347,9 +347,7 @@ describe('a partition that cannot be read', () => {
       {},
     )
     expect(recordIds).toEqual(['0@0', '0@1', '0@2'])
-    expect(errors).toMatchObject([
-      { partition: 1, error: expect.stringContaining('offset 0 cannot be read from the disk') },
-    ])
+    expect(errors).toMatchObject([{ partition: 1, error: expect.stringMatching(/offset 0 .*disk/) }])
     expect(reason).toBe('end')
   })
 
@@ -424,9 +422,7 @@ describe('a batch that cannot be decoded', () => {
       expect(scanResult.recordIds).toHaveLength(30 - 7 + 9)
       expect(scanResult.recordIds.filter((recordId) => /^0@(?:[7-9]|1[0-3])$/.test(recordId))).toEqual([])
       expect(scanResult.skipped).toMatchObject([{ partition: 0, batchCount: 1, offset: 7 }])
-      expect(scanResult.skipped?.[0]?.reason).toMatch(
-        /^the batch cannot be decoded \(.*gzip.*\); it was skipped$/,
-      )
+      expect(scanResult.skipped?.[0]?.reason).toMatch(/gzip.*; it was skipped$/)
       expect(scanResult).toMatchObject({ reason: 'end', rest: [], errors: [], scannedRecords: 32 })
       expect(scanResult.elapsedMs).toBeLessThan(1_000)
     },

@@ -104,21 +104,31 @@ it('names the encoding for a file that it cannot read without one', async () => 
 
 it('names a broken JSON file, not its temporary copy', async () => {
   await expect(query('[{"a" 1}]', "FROM 'a.json'", 'a.json')).rejects.toThrow('file "a.json"')
-  await expect(query('\n// a\n[{"a":1}]', "FROM 'a.json'", 'a.json')).rejects.toThrow(
-    'a.json: Line 2 is a comment',
-  )
+  await expect(query('\n// a\n[{"a":1}]', "FROM 'a.json'", 'a.json')).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringMatching(/a\.json: Line 2 .*comment/),
+  })
 })
 
 it('refuses a total and a row of units, and warns of a header with gaps', async () => {
-  await expect(query('item,price\na,1\nTotal,1')).rejects.toThrow('Line 3 looks like a total')
-  await expect(query('item,price\n,EUR\na,1\nb,2')).rejects.toThrow('Line 2 has “EUR” above a column')
+  await expect(query('item,price\na,1\nTotal,1')).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringMatching(/Line 3 .*total/),
+  })
+  await expect(query('item,price\n,EUR\na,1\nb,2')).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringMatching(/Line 2 .*“EUR”/),
+  })
   expect((await query('Item,,Sale\nid,name,price\n1,a,2')).notes).toEqual([
     expect.stringContaining('empty cells'),
   ])
 })
 
 it('refuses a second table', async () => {
-  await expect(query('item,price\na,1\n\norder,qty\no-1,2')).rejects.toThrow('Line 4 looks like the header')
+  await expect(query('item,price\na,1\n\norder,qty\no-1,2')).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringMatching(/Line 4 .*header/),
+  })
 })
 
 it('keeps the first row of a file without a header', async () => {
@@ -234,8 +244,14 @@ it('chooses the types of a file above 64 MiB from all rows', async () => {
 })
 
 it('names the cause when a file or a conversion fails', async () => {
-  await expect(query('id,name\n1,a\n2,b,c\n3,d')).rejects.toThrow('a.csv: Line 3 has 3 cells')
-  await expect(query('')).rejects.toThrow('a.csv: The file is empty.')
+  await expect(query('id,name\n1,a\n2,b,c\n3,d')).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringMatching(/a\.csv: Line 3 .*3 cells/),
+  })
+  await expect(query('')).rejects.toMatchObject({
+    code: 'invalid-input',
+    message: expect.stringMatching(/a\.csv: .*empty/),
+  })
   await expect(query('id;price\n1;1.250', "SELECT sum(price) FROM 'a.csv'")).rejects.toThrow(
     'thousands separator',
   )

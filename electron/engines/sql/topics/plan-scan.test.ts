@@ -35,7 +35,7 @@ it('says which partition it waits for, and plans that partition when its broker 
     () => reasons.length === 0,
     (reason) => reasons.push(reason),
   )
-  expect(reasons).toEqual(['A broker does not answer. Waiting up to 2 minutes for partition 1 of t.', null])
+  expect(reasons).toEqual([expect.stringMatching(/2 minutes.* partition 1 of t/), null])
   expect(ranges.map(({ partition }) => partition)).toEqual([0, 1])
 })
 

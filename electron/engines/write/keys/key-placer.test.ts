@@ -83,7 +83,9 @@ it('keeps a known key in its place if no partitioner fits, and refuses any other
   const places = KEYS.map((key, index) => [key, index % 6] as const)
   const place = learn(6, places)
   for (const [key, partition] of places) expect(place(key).partition).toBe(partition)
-  expect(() => place(Buffer.from('new'))).toThrow('fit no known partitioner')
+  expect(() => place(Buffer.from('new'))).toThrow(
+    expect.objectContaining({ code: 'refused', message: expect.stringContaining('partitioner') }),
+  )
 })
 
 it.each([1, 2, 3, 7])(

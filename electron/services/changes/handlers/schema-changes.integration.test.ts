@@ -143,7 +143,7 @@ describe('schema registry changes', () => {
     await apply({ type: 'registerSchema', subject: 'customer', schema: { ...schema, references } })
     const deletion = { type: 'deleteSchema', subject, version: null, isPermanent: false } as const
     await expect(preview(deletion)).resolves.toMatchObject({
-      problem: expect.stringMatching(/^Other schemas refer to version 1: id \d+\.$/),
+      problem: expect.stringMatching(/version 1: id \d+\.$/),
     })
     const modeChange = { type: 'schemaMode', subject, mode: 'READONLY' } as const
     await expect(preview(modeChange)).resolves.toMatchObject({
@@ -166,7 +166,7 @@ describe('schema registry changes', () => {
     await expect(apply(permanentDeletion)).resolves.toMatchObject([
       {
         state: 'failed',
-        error: `Subject ${subject} is still active. Soft-delete it before you delete it permanently.`,
+        error: expect.stringMatching(`${subject} .*active`),
       },
     ])
     await apply({ ...permanentDeletion, isPermanent: false })
