@@ -79,8 +79,8 @@ describe('connectors beside Java’s', {
     const verdicts: Verdict[] = []
     for (let start = 0; start < pipelines.length; start += BATCH_SIZE) {
       const hasOddData = start % (2 * BATCH_SIZE) === BATCH_SIZE
-      const compare = (batch: readonly Pipeline[]) => compareCaptures({ pair, server, hasOddData }, batch)
-      verdicts.push(...(await compareTwice(compare, pipelines.slice(start, start + BATCH_SIZE))))
+      const batch = pipelines.slice(start, start + BATCH_SIZE)
+      verdicts.push(...(await compareCaptures({ pair, server, hasOddData }, batch)))
     }
     return verdicts
   }
@@ -127,7 +127,7 @@ describe('connectors beside Java’s', {
     const pipelines = listSeeds(IS_FULL_RUN || IS_SEARCH ? 8 : 3).map((seed) =>
       toPipeline(seed, generateSink(seed)),
     )
-    expectExplained('Sinks', await compareTwice((batch) => compareSinks(pair, batch), pipelines))
+    expectExplained('Sinks', await compareSinks(pair, pipelines))
   })
 
   it('names each setting that only Loupe declares, or that has another default', async () => {
@@ -177,19 +177,6 @@ describe('connectors beside Java’s', {
     expect(problems.filter((text) => !SAME_SETTINGS.test(text))).toEqual([])
   })
 })
-
-/** A task that restarts, as in a rebalance, repeats records. A real difference shows again. */
-async function compareTwice(
-  compare: (pipelines: readonly Pipeline[]) => Promise<Verdict[]>,
-  pipelines: readonly Pipeline[],
-): Promise<Verdict[]> {
-  const first = await compare(pipelines)
-  const again = pipelines.filter((_, index) => first[index]?.outcome === 'unexplained')
-  return [
-    ...first.filter(({ outcome }) => outcome !== 'unexplained'),
-    ...(again.length > 0 ? await compare(again) : []),
-  ]
-}
 
 function toPipeline(seed: number, config: Config): Pipeline {
   return { name: `seed ${seed}`, config, isExported: seed % 2 === 0 }

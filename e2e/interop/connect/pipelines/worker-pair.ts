@@ -46,10 +46,18 @@ export async function openWorkerPair(commands: CommandRunner) {
     ...fixture,
     call,
     waitUntilHealthy: java.waitUntilHealthy,
-    /** Returns why the worker refuses the config, or null. */
+    /**
+     * Returns why the worker refuses the config, or null. Waits until Java has started the task, because the rebalance of the
+     * next connector could otherwise start that task twice, which repeats its records.
+     */
     create: async (side: Side, name: string, config: Config): Promise<string | null> => {
       const { status, text } = await call(side, `PUT /connectors/${name}/config`, config)
-      return status < 300 ? null : text
+      if (status >= 300) return text
+      if (side === 'java')
+        await java.waitUntil(async () =>
+          /"FAILED"|"tasks":\[\{/.test((await call(side, `GET /connectors/${name}/status`)).text),
+        )
+      return null
     },
     /** Returns the trace of a failed connector or task, or null. */
     readFailure: async (side: Side, name: string): Promise<string | null> => {
