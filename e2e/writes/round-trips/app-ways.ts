@@ -51,7 +51,7 @@ async function editAsNew({ app: { services, connectionId }, source, target, item
 
 async function produceResult({ app, source, target }: Trip) {
   const { runId, notes } = await app.run(`SELECT * FROM ${source} ORDER BY _offset`)
-  for (const note of notes) if (/type is text|list in all/.test(note)) refuse(note)
+  for (const note of notes) if (/contains .*type is text|list in all/.test(note)) refuse(note)
   const { jobId } = await app.services.sql.produce(
     { runId, connectionId: app.connectionId, topic: target },
     CALL_CONTEXT,

@@ -3,6 +3,7 @@
  * equal a new snapshot, or a warning must name the table. After the offered snapshots, only a lasting warning excuses more rows.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { fieldsOf } from '../../../base/index.ts'
 import { listSeeds } from '../../../testing/case-counts.ts'
 import { skipUnless } from '../../../testing/requirements.ts'
 import { type ConnectFixture, openConnectFixture, SOON } from '../testing/connect-fixture.ts'
@@ -27,6 +28,12 @@ beforeAll(async () => {
   connect = await openConnectFixture()
 })
 afterAll(() => connect.close())
+
+/** The server refuses a generated statement that does not fit its table. A lost connection has no such SQLSTATE. */
+function expectRefusedStatement(error: unknown): void {
+  const { sqlState, code } = fieldsOf(fieldsOf(error)['cause'] ?? error)
+  expect(sqlState ?? code, String(error)).toMatch(/^(?!08|57)[\dH][\dA-Z]{4}$/)
+}
 
 for (const { name: product, skipReason, start } of WORKLOAD_SERVERS)
   it(`notices each change of a table in ${product}`, {
@@ -62,7 +69,9 @@ for (const { name: product, skipReason, start } of WORKLOAD_SERVERS)
     const catchUp = () => snapshot(['c_marks'])
     const runSequence = async (index: number) => {
       for (const sql of tables.flatMap(({ sequences }) => sequences[index] ?? []))
-        await server.run(space, [...(isPostgres ? [] : [`SET sql_mode = ''`]), sql]).catch(() => null)
+        await server
+          .run(space, [...(isPostgres ? [] : [`SET sql_mode = ''`]), sql])
+          .catch(expectRefusedStatement)
       await catchUp()
     }
     const waitForStream = (name: string) =>

@@ -128,11 +128,14 @@ describe('Java plugins', {
       ] as const
       for (const [request, body, states, [starts, stops, connectorStarts]] of steps) {
         const options = { ...SOON, message: `${name}: ${request}` }
-        // A real worker answers 409 during a rebalance.
+        // A real worker answers 409 or 500 during a rebalance.
         let status = 0
-        const send = async () =>
-          (status = (await callConnect(url, request.replace(' ', ' /connectors/probe'), body)).status)
-        await expect.poll(send, options).not.toBe(409)
+        const meetsRebalance = async () => {
+          const reply = await callConnect(url, request.replace(' ', ' /connectors/probe'), body)
+          status = reply.status
+          return status === 409 || (status === 500 && reply.text.includes('rebalance'))
+        }
+        await expect.poll(meetsRebalance, options).toBe(false)
         expect(status, options.message).toBeLessThan(300)
         Object.assign(counts, {
           starts: counts.starts + starts,
