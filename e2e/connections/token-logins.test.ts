@@ -169,14 +169,15 @@ describe('a token command', REQUIRES_LINUX, () => {
     const runs = Promise.allSettled([1, 2].map(() => runProgram(program, { maxBytes: 1 })))
     await expect.poll(() => prompts.list(), { timeout: scaleTimeout(15_000) }).toHaveLength(2)
     prompts.cancel(prompts.list()[0]?.id ?? '')
-    const message = expect.stringMatching(/^token .*cancelled/)
+    const cancellation = /^token .*cancelled/
+    const message = expect.stringMatching(cancellation)
     expect(await runs).toMatchObject([{ reason: { message } }, { reason: { message } }])
 
     install('token', `echo ${TOKEN}`)
     const module = new URL('../../broker/system/http/user-program.ts', import.meta.url).href
     const code = `import('${module}').then((module) => module.startProgram(${JSON.stringify(program)}))`
-    await expect(once(new Worker(code, { eval: true }), 'exit')).rejects.toThrow(message)
-    await expect(runProgram(program, { maxBytes: 1_000 })).rejects.toThrow(message)
+    await expect(once(new Worker(code, { eval: true }), 'exit')).rejects.toThrow(cancellation)
+    await expect(runProgram(program, { maxBytes: 1_000 })).rejects.toThrow(cancellation)
     expect(fs.existsSync(inFolder('ran'))).toBe(false)
     expect(await connections.service.retry({ connectionId }, CALL)).toMatchObject({ state: 'connected' })
   })
