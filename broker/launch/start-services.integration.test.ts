@@ -37,8 +37,9 @@ async function registerSchema(url: string, name: string): Promise<number | null>
     })
     const { id } = (await response.json()) as { readonly id?: number }
     return id ?? null
-  } catch {
-    return null // the registry was killed
+  } catch (error) {
+    if (error instanceof TypeError && error.cause !== undefined) return null // fetch has lost its connection
+    throw error
   }
 }
 

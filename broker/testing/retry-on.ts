@@ -1,10 +1,12 @@
 import { vi } from 'vitest'
+import { fieldsOf } from '../base/index.ts'
 import { errorNameOf } from '../protocol/kafka-error.ts'
 import { WAIT_TIMEOUT_MS } from './time-limits.ts'
 
 type ErrorName = ReturnType<typeof errorNameOf>
 
 const RETRY_INTERVAL_MS = 10
+const LOST_CONNECTION = ['NetworkError', 'ConnectionClosedError', 'ECONNREFUSED', 'ECONNRESET']
 
 /** A coordinator returns these errors until it has loaded its partition. */
 export const COORDINATOR_NOT_READY: readonly ErrorName[] = [
@@ -28,4 +30,11 @@ export function retryOn(
     },
     { timeout: WAIT_TIMEOUT_MS, interval: RETRY_INTERVAL_MS },
   )
+}
+
+/** For the `catch` of a read that waits for a node. Rethrows every error except a lost connection and Kafka's retriable errors. */
+export function nullIfUnavailable(error: unknown): null {
+  const { name, code, isRetriable } = fieldsOf(error)
+  if (isRetriable === true || LOST_CONNECTION.some((each) => each === name || each === code)) return null
+  throw error
 }

@@ -12,6 +12,7 @@ import { splitBatches } from '../protocol/record-batch.ts'
 import { decodeRecords, encodeBatch } from '../protocol/record-batch-records.ts'
 import type { Int64 } from '../protocol/values/int64.ts'
 import { ClusterFixture } from './cluster-fixture.ts'
+import { nullIfUnavailable } from './retry-on.ts'
 
 /** The transactional id of the producer in tests. */
 export const TRANSACTIONAL_ID = 'copy-job'
@@ -68,7 +69,7 @@ export async function sendToCoordinator<Req, ReqInput, Res, ResInput>(
         { keyType: coordinator.keyType, coordinatorKeys: [coordinator.key] },
         { version: 4, broker },
       )
-      .catch(() => null) // the broker is disconnected: try another broker
+      .catch(nullIfUnavailable) // then the next attempt asks another broker
     nodeId = lookupResponse?.coordinators[0]?.nodeId ?? -1
     return nodeId > 0
   })

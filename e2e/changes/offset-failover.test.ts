@@ -1,5 +1,7 @@
 /** Tests an offset reset during which the group coordinator is killed. */
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { nullIfUnavailable } from '#broker/testing/retry-on'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import {
   callContext,
   committedOffsets,
@@ -19,9 +21,9 @@ afterAll(() => fixture.stop())
 
 /** Waits until the group has a coordinator again, and returns its committed offsets. */
 async function waitForCommittedOffsets(): Promise<Readonly<Record<string, unknown>>> {
-  let offsets: Readonly<Record<string, unknown>> = {}
-  const readOffsets = async () => (offsets = await committedOffsets(fixture.client, GROUP))
-  await expect.poll(() => readOffsets().then(Object.keys, () => [])).toHaveLength(PARTITION_COUNT)
+  const readOffsets = () => committedOffsets(fixture.client, GROUP).catch(nullIfUnavailable)
+  const offsets = await vi.waitUntil(readOffsets, WAIT_TIMEOUT_MS)
+  expect(Object.keys(offsets)).toHaveLength(PARTITION_COUNT)
   return offsets
 }
 
@@ -55,20 +57,22 @@ it('reports what was changed when the coordinator is killed, and undo restores t
     expectedOffset: 1,
     offset: 0,
   }))
-  const applyPromise = fixture.reset({ ...group, offsets, reason: 'Earliest' }, callContext()).catch(String)
+  const whenSettled = Promise.allSettled([
+    fixture.reset({ ...group, offsets, reason: 'Earliest' }, callContext()),
+  ])
   // The snapshot is saved immediately before the offsets are written, so kill the coordinator as soon as the snapshot
   // exists.
   await expect
     .poll(async () => (await service.snapshots(group, callContext())).snapshots, { interval: 1 })
     .toHaveLength(1)
   await cluster.supervisor.act(groupDescription?.coordinatorId ?? 0, 'kill')
-  const resultOrError = await applyPromise
+  const [outcome] = await whenSettled
   const offsetsAfter = await waitForCommittedOffsets()
-  if (typeof resultOrError === 'string') {
-    expect(resultOrError).toContain('Nothing was changed.')
+  if (outcome.status === 'rejected') {
+    expect(outcome.reason).toMatchObject({ code: 'broker-error' })
     expect(offsetsAfter).toEqual(offsetsBefore)
   } else {
-    expect(resultOrError.partitions.map(({ error }) => error)).toEqual(topicPartitions.map(() => null))
+    expect(outcome.value.partitions.map(({ error }) => error)).toEqual(topicPartitions.map(() => null))
     expect(Object.values(offsetsAfter)).toEqual(topicPartitions.map(() => 0))
   }
   const [snapshot] = (await service.snapshots(group, callContext())).snapshots

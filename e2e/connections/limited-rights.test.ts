@@ -81,7 +81,7 @@ it('notices in a plan that the login no longer sees all groups', async () => {
     ['DENY', 'DESCRIBE', 'CLUSTER', 'kafka-cluster'],
     ['DENY', 'DESCRIBE', 'GROUP', 'other.'],
   ])
-  expect(await readUse()).toContain('Some groups could not be read')
+  expect(await readUse()).toMatch(/Some groups .* read/)
   await client.connections.disconnect(input)
 })
 

@@ -339,14 +339,14 @@ it('stops the source in a drill, and starts it again also after a cancel', async
   const sourceState = async () => (await app.services.localCluster.status(east, context)).state
   const controller = new AbortController()
   const cancelled = readLast(app.services.mirror.drill({ ...address, stopSeconds: 600 }, controller)).catch(
-    () => null,
+    (error: unknown) => error,
   )
   await expect.poll(sourceState, POLL).toBe('stopped')
   const blind = await status({ sourceId: east.connectionId })
   expect(blind.findings[0]?.text).toContain('east is not running')
   expect(blind.groups[0]?.positions[0]).toMatchObject({ committedOffset: null, translatedOffset: 50 })
   controller.abort()
-  await cancelled
+  expect(await cancelled).toBe(controller.signal.reason)
   expect(await sourceState()).toBe('running')
   let drill: Drill | undefined
   let whenWritten: Promise<void> | undefined

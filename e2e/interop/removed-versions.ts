@@ -1,6 +1,8 @@
 /** Sends the request versions that Kafka 4 has removed (KIP-896), so that the responses of two clusters can be compared. */
 
+import assert from 'node:assert/strict'
 import { isObject } from '#broker/base/objects'
+import { errorCode } from '#broker/protocol'
 import type { AnyApiCodec } from '#broker/protocol/codec'
 import { createTopics } from '#broker/protocol/generated/create-topics'
 import { deleteTopics } from '#broker/protocol/generated/delete-topics'
@@ -15,15 +17,30 @@ import { Peer, waitUntil } from './comparison/peer.ts'
 
 const name = 'removed-versions'
 
-/** Returns the responses. Each request is repeated until it succeeds. `addresses` are in the order of the broker ids. */
+/** A new topic or coordinator needs a moment. */
+const NOT_READY = new Set<unknown>(
+  (
+    [
+      'UNKNOWN_TOPIC_OR_PARTITION',
+      'NOT_LEADER_OR_FOLLOWER',
+      'LEADER_NOT_AVAILABLE',
+      'COORDINATOR_NOT_AVAILABLE',
+      'COORDINATOR_LOAD_IN_PROGRESS',
+      'NOT_COORDINATOR',
+    ] as const
+  ).map(errorCode),
+)
+
+/** Returns the responses, none of which has an error. `addresses` are in the order of the broker ids. */
 export async function askInRemovedVersions(addresses: readonly string[]): Promise<unknown[]> {
   const peer = new Peer({ plaintext: addresses, sasl: [] })
   const ask = async (api: AnyApiCodec, request: unknown, { version = 0, brokerId = 1 } = {}) => {
     let response: unknown
     await waitUntil(`${api.name} v${version} succeeds`, async () => {
       response = await peer.send(api, request, { user: 'anonymous', channel: '', version, brokerId })
-      return listErrors(response).length === 0
+      return !listErrors(response).some((code) => NOT_READY.has(code))
     })
+    assert.deepEqual(listErrors(response), [], `${api.name} v${version}`)
     // As in the comparison with Kafka 4, the texts of errors may differ.
     return JSON.parse(
       JSON.stringify(response, (key, value: unknown) => (key === 'errorMessage' ? undefined : value)),

@@ -9,6 +9,7 @@ import { KafkaClient } from '#broker/client'
 import { openLocalCluster } from '#broker/launch/start-cluster'
 import { systemRuntime } from '#broker/system'
 import type { HttpServer } from '#broker/system/http/http-server'
+import { nullIfUnavailable } from '#broker/testing/retry-on'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { openControlPort } from '../../electron/control/control-port.ts'
@@ -296,7 +297,7 @@ describe('a cluster with combined nodes', () => {
       await callControlPort(combinedCluster, 'POST', `/brokers/${leaderId}/kill`)
       await expect
         .poll(async () => {
-          const quorum = await combinedCluster.client.admin.describeQuorum().catch(() => null)
+          const quorum = await combinedCluster.client.admin.describeQuorum().catch(nullIfUnavailable)
           return quorum !== null && quorum.leaderId !== leaderId
         }, POLL_OPTIONS)
         .toBe(true)

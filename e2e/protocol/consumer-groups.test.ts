@@ -8,6 +8,7 @@ import { describe, expect, it } from 'vitest'
 import { consumerGroupDescribe } from '#broker/protocol/generated/consumer-group-describe'
 import { consumerGroupHeartbeat } from '#broker/protocol/generated/consumer-group-heartbeat'
 import { listGroups } from '#broker/protocol/generated/list-groups'
+import { nullIfUnavailable } from '#broker/testing/retry-on'
 import { REQUIRES_JAVA, REQUIRES_PYTHON, runJava, runPython } from '../clients/external-clients.ts'
 import {
   createRecord,
@@ -279,7 +280,7 @@ describe('a group that uses the KIP-848 consumer protocol', () => {
     killedBrokerIndex = bootstrap().split(',').indexOf(address)
     await cluster().supervisor.act(killedBrokerIndex + 1, 'kill')
     const newDescription = await eventually('another coordinator for the group', async () => {
-      const description = await describeGroup(group).catch(() => undefined)
+      const description = await describeGroup(group).catch(nullIfUnavailable)
       return description?.errorCode === 0 ? description : null
     })
     expect(newDescription.members).toHaveLength(2)

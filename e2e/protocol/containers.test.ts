@@ -138,7 +138,7 @@ describe(
         timeout: TIMEOUT_MS,
       })
       expect(result.status).toBe(1)
-      expect(result.stderr).toContain('172.18.0.1:19092 is not an address of this machine')
+      expect(result.stderr).toMatch(/172.18.0.1:19092 .*this machine/)
     })
   },
 )

@@ -4,6 +4,7 @@
 import { describe, expect, it } from 'vitest'
 import { KafkaClient } from '#broker/client'
 import { systemRuntime } from '#broker/system'
+import { nullIfUnavailable } from '#broker/testing/retry-on'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { uniqueName, useCluster } from '../clients/wire-cluster.ts'
 
@@ -29,7 +30,7 @@ describe('a cluster with the fast profile', () => {
     const { leaderId, leaderEpoch } = await client.admin.describeQuorum()
     await cluster().supervisor.act(leaderId, 'kill')
     await waitUntil(async () => {
-      const currentState = await client.admin.describeQuorum().catch(() => null)
+      const currentState = await client.admin.describeQuorum().catch(nullIfUnavailable)
       return (
         currentState !== null && currentState.leaderId !== leaderId && currentState.leaderEpoch > leaderEpoch
       )
@@ -54,7 +55,7 @@ describe('a cluster with the fast profile', () => {
     const allBrokersClient = createClient(bootstrap())
     await allBrokersClient.admin.createTopics([{ name, partitionCount: 1, replicationFactor: 3 }])
     const readPartition = async (client: KafkaClient) => {
-      const placement = await client.admin.describePlacement({ broker: 'any' }).catch(() => null)
+      const placement = await client.admin.describePlacement({ broker: 'any' }).catch(nullIfUnavailable)
       return placement?.topics.get(name)?.partitions[0] ?? null
     }
     await waitUntil(async () => ((await readPartition(allBrokersClient))?.leaderId ?? -1) >= 0)

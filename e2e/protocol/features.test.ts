@@ -9,6 +9,7 @@ import { KafkaClient } from '#broker/client'
 import { updateFeatures } from '#broker/protocol/generated/update-features'
 import { errorNameOf } from '#broker/protocol/kafka-error'
 import { systemRuntime } from '#broker/system'
+import { nullIfUnavailable } from '#broker/testing/retry-on'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { JAVA_FLAGS, REQUIRES_JAVA } from '../clients/external-clients.ts'
 import { uniqueName, useCluster } from '../clients/wire-cluster.ts'
@@ -109,7 +110,7 @@ describe('a cluster with feature levels', () => {
   it('keeps the feature levels, including level 0 (disabled), after the controller restarts', async () => {
     expect(await updateFeatureLevel('share.version', 0, SAFE_DOWNGRADE)).toBe('NONE')
     await cluster().supervisor.act(101, 'restart')
-    await expect.poll(() => readFeatureLevel('share.version').catch(() => null), POLL_OPTIONS).toBe(0)
+    await expect.poll(() => readFeatureLevel('share.version').catch(nullIfUnavailable), POLL_OPTIONS).toBe(0)
     expect(await readFeatureLevel('group.version')).toBe(1)
     expect(await updateFeatureLevel('share.version', 1, UPGRADE)).toBe('NONE')
   })

@@ -86,14 +86,14 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   electron: {
     electronFiles: ui(
-      'records/copy',
-      'shell/window',
-
       'administration/metrics',
-
-      'shell/restored-state',
+      'administration/offset-reset',
       'administration/security',
+      'records/copy',
+      'records/messages',
       'records/sql',
+      'shell/restored-state',
+      'shell/window',
     ),
     guards: ['electron/window/', 'electron/host/', 'electron/platform/electron/', 'renderer/bridge/'],
   },
@@ -108,7 +108,6 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...e2e('pipelines/run-the-original'),
       ...ui('pipelines/java-plugins'),
     ],
-
     guards: [
       `${CONNECT}/java/`,
       `${CONNECT}/system/java/`,
@@ -148,7 +147,6 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: e2e('connections/older-kafka'),
     guards: [
       'broker/client/',
-
       'electron/engines/change/write-offsets.ts',
       ...services('brokers', 'health'),
       ...engines('cluster/view', 'cluster/offsets'),
@@ -282,12 +280,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: [
       ...e2e('applications/experiments', 'projects/local-clusters', 'projects/working-days'),
       ...beside('electron/services/local-cluster/cluster-host'),
-      ...ui(
-        'local-clusters/bad-input',
-
-        'local-clusters/failure-lab',
-        'local-clusters/faults',
-      ),
+      ...ui('local-clusters/bad-input', 'local-clusters/failure-lab', 'local-clusters/faults'),
       ...e2e('projects/project-weeks', 'projects/project-clusters'),
     ],
     guards: [
@@ -303,7 +296,6 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...beside('electron/services/audit/audit', 'electron/services/audit/audit-sums'),
       ...ui('local-clusters/lost-records'),
     ],
-
     guards: [
       'broker/model/applications/',
       'electron/cli/commands/survive.ts',

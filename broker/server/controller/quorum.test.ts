@@ -2,8 +2,10 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { assert } from '../../base/assert.ts'
 import { DiskError } from '../../base/runtime/disk.ts'
 import { describeQuorum } from '../../protocol/generated/describe-quorum.ts'
+import { metadata } from '../../protocol/generated/metadata.ts'
 import { errorNameOf } from '../../protocol/kafka-error.ts'
 import { ClusterFixture } from '../../testing/cluster-fixture.ts'
+import { nullIfUnavailable } from '../../testing/retry-on.ts'
 
 let cluster: ClusterFixture | null = null
 
@@ -40,6 +42,12 @@ async function fetchQuorumState(fixture: ClusterFixture, broker = 1) {
   return errorNameOf(response.errorCode) === 'NONE' ? (response.topics[0]?.partitions[0] ?? null) : null
 }
 
+async function hasLeader(fixture: ClusterFixture, name: string, broker: number): Promise<boolean> {
+  const request = { topics: [{ name }], allowAutoTopicCreation: false }
+  const response = await fixture.call(metadata, request, { version: 12, broker }).catch(nullIfUnavailable)
+  return response?.topics[0]?.partitions[0]?.errorCode === 0
+}
+
 describe('a quorum of controllers', () => {
   it('reports a single controller as the leader and the only voter', async () => {
     const fixture = await startQuorumCluster(1)
@@ -72,7 +80,7 @@ describe('a quorum of controllers', () => {
       if (quorumBefore === null) throw new TypeError('the quorum has no leader')
       fixture.isolate(quorumBefore.leaderId)
       await fixture.until(async () => {
-        const currentQuorum = await fetchQuorumState(fixture).catch(() => null)
+        const currentQuorum = await fetchQuorumState(fixture).catch(nullIfUnavailable)
         return (
           currentQuorum !== null &&
           currentQuorum.leaderId !== quorumBefore.leaderId &&
@@ -106,7 +114,7 @@ describe('a quorum of controllers', () => {
     await fixture.topic('orders', { partitions: 2 })
     const quorumBefore = await fetchQuorumState(fixture)
     for (const nodeId of [101, 102, 103]) await fixture.restart(nodeId)
-    await fixture.until(async () => (await fetchQuorumState(fixture).catch(() => null)) !== null)
+    await fixture.until(async () => (await fetchQuorumState(fixture).catch(nullIfUnavailable)) !== null)
     const quorumAfter = await fetchQuorumState(fixture)
     expect(quorumAfter?.leaderEpoch).toBeGreaterThan(quorumBefore?.leaderEpoch ?? 0)
     await fixture.topic('payments', { partitions: 1 })
@@ -123,7 +131,7 @@ describe('a quorum of controllers', () => {
       errorName: expect.toBeOneOf(['NETWORK_EXCEPTION', 'NOT_CONTROLLER', 'REQUEST_TIMED_OUT']),
     })
     fixture.reconnect(102)
-    await fixture.until(async () => (await fetchQuorumState(fixture).catch(() => null)) !== null)
+    await fixture.until(async () => (await fetchQuorumState(fixture).catch(nullIfUnavailable)) !== null)
     await fixture.topic('heard')
     fixture.reconnect(103)
   })
@@ -162,9 +170,7 @@ describe('a quorum with metadata snapshots', () => {
       return currentQuorum !== null && voter?.logEndOffset === currentQuorum.highWatermark
     })
     for (const name of TOPIC_NAMES) {
-      await fixture.until(
-        async () => (await fixture.partition(name, 0, 2).catch(() => null))?.errorCode === 0,
-      )
+      await fixture.until(() => hasLeader(fixture, name, 2))
     }
     const snapshotLoadedLogs = fixture.logs.filter(({ message }) => message.includes('snapshot loaded'))
     expect(snapshotLoadedLogs.map(({ source }) => source.replace(/\/.*/, ''))).toEqual(
@@ -178,9 +184,7 @@ describe('a quorum with metadata snapshots', () => {
     for (const name of TOPIC_NAMES) await fixture.topic(name)
     for (const nodeId of [101, 102, 103, 1, 2]) await fixture.restart(nodeId)
     for (const name of TOPIC_NAMES) {
-      await fixture.until(
-        async () => (await fixture.partition(name, 0, 1).catch(() => null))?.errorCode === 0,
-      )
+      await fixture.until(() => hasLeader(fixture, name, 1))
     }
     await fixture.topic('another')
     expect(fixture.fatalErrors).toEqual([])

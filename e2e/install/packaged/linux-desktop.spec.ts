@@ -18,16 +18,22 @@ import { createTopic, withKafkaClient } from '../../ui/screens/kafka-client.ts'
 import { readBrokerAddress } from '../../ui/screens/local-cluster.ts'
 import { waitForLocalCluster } from '../../ui/screens/shell.ts'
 
-const PROGRAMS = ['openbox', 'tint2', 'pcmanfm', 'wmctrl', 'xdotool', 'xdg-open', 'update-desktop-database']
+const PROGRAMS = [
+  'openbox',
+  'tint2',
+  'pcmanfm',
+  'wmctrl',
+  'xdotool',
+  'xwd',
+  'xdg-open',
+  'update-desktop-database',
+]
 const COMMAND = path.join(import.meta.dirname, '../../../dist/main/loupe.js')
 /** The panel has only the tray, and stands in the upper right corner of the display. */
 const PANEL =
   'panel_items = S\npanel_size = 40 40\npanel_position = top right horizontal\npanel_padding = 0 0 0\n'
-const TRAY_ICON = ['1660', '20']
-const FIRST_DESKTOP_ICON = ['50', '70']
-
-/** A click that has had no effect after this time is repeated. */
-const AFTER_CLICK = { timeout: scaleTimeout(4_000) }
+const TRAY_ICON = [1660, 20] as const
+const FIRST_DESKTOP_ICON = [50, 70] as const
 
 const resources = new AsyncDisposableStack()
 test.afterAll(() => resources.disposeAsync())
@@ -45,6 +51,14 @@ async function registerApp(home: string, command: string): Promise<void> {
     return true // stops the target before it needs its tools
   }
   await build({ ...readInstallerOptions({}, path.join(home, 'installers')), effectiveOptionComputed })
+}
+
+/** Counts the colours in the 32 pixels of a row around a position of a screen dump. An icon that is drawn has several. */
+function countColours(dump: Buffer, [x, y]: readonly [number, number]): number {
+  const pixelBytes = dump.readUInt32BE(44) / 8
+  const rowStart = dump.readUInt32BE(0) + dump.readUInt32BE(76) * 12 + y * dump.readUInt32BE(48)
+  const pixels = Array.from({ length: 32 }, (_, index) => rowStart + (x - 16 + index) * pixelBytes)
+  return new Set(pixels.map((start) => dump.readUIntLE(start, 3))).size
 }
 
 async function stop(program: ChildProcess): Promise<void> {
@@ -75,8 +89,14 @@ test('opens a link and a double-clicked file, and comes back from the tray', asy
   const listWindows = async () =>
     (await run('wmctrl', '-lx')).split('\n').filter((line) => / loupe\S*[.]/i.test(line))
   // wmctrl fails if a window closes while it reads the list.
-  const expectWindowCount = (count: number, limit = { timeout: WAIT_TIMEOUT_MS }) =>
-    expect(async () => expect(await listWindows()).toHaveLength(count)).toPass(limit)
+  const expectWindowCount = (count: number) =>
+    expect(async () => expect(await listWindows()).toHaveLength(count)).toPass({ timeout: WAIT_TIMEOUT_MS })
+  const clickIcon = async (position: readonly [number, number], clickCount: number) => {
+    const readScreen = () =>
+      promisify(execFile)('xwd', ['-root', '-silent'], { env, encoding: 'buffer', maxBuffer: 2 ** 24 })
+    await expect.poll(async () => countColours((await readScreen()).stdout, position)).toBeGreaterThan(1)
+    await run('xdotool', 'mousemove', ...position.map(String), 'click', '--repeat', String(clickCount), '1')
+  }
   const dataFlag = `--data-dir=${home}/data`
 
   await registerApp(home, [PACKAGED_APP, ...SANDBOX_FLAGS, dataFlag].join(' '))
@@ -119,11 +139,8 @@ test('opens a link and a double-clicked file, and comes back from the tray', asy
       fs.writeFileSync(settings, '[*]\nshow_trash=0\nshow_documents=0\nshow_mounts=0\n')
       start('pcmanfm', '--desktop')
       await expect(async () => expect(await run('wmctrl', '-lx')).toContain('pcmanfm')).toPass()
-      // Nothing says when the icon has been drawn.
-      await expect(async () => {
-        await run('xdotool', 'mousemove', ...FIRST_DESKTOP_ICON, 'click', '--repeat', '2', '1')
-        await expect(page.getByRole('dialog')).toContainText('refunds', AFTER_CLICK)
-      }).toPass()
+      await clickIcon(FIRST_DESKTOP_ICON, 2)
+      await expect(page.getByRole('dialog')).toContainText('refunds')
       await page.getByRole('button', { name: 'Cancel' }).click()
     })
 
@@ -137,10 +154,8 @@ test('opens a link and a double-clicked file, and comes back from the tray', asy
       await expectWindowCount(0)
       await createTopic(client, { name: 'from-the-tray', values: [] })
       const whenShown = page.context().waitForEvent('page')
-      await expect(async () => {
-        await run('xdotool', 'mousemove', ...TRAY_ICON, 'click', '1')
-        await expectWindowCount(1, AFTER_CLICK)
-      }).toPass()
+      await clickIcon(TRAY_ICON, 1)
+      await expectWindowCount(1)
       await expect((await whenShown).getByText('Running with 1 broker')).toBeVisible()
     })
   })

@@ -238,7 +238,9 @@ test('commits the chosen offsets for a new group, and deletes them on Undo', asy
   expect(await readCommittedOffsets(kafkaClient, 'replica-of-audit')).toEqual([])
 })
 
-test('applies a pending reset after the last member has left the group', async ({ loupe }) => {
+test('applies a pending reset after the last member has left the group', { tag: '@electron' }, async ({
+  loupe,
+}) => {
   const { page } = loupe
   const kafkaClient = await getOrCreateClient(loupe)
   const consumer = kafkaClient.consumer({ groupId: 'live', autoOffsetReset: 'earliest' })
@@ -285,7 +287,7 @@ test('disables Apply for an invalid offset, and rejects Undo if the group has co
   expect(await readCommittedOffsets(kafkaClient, 'careful')).toContain('5 checkpoint 0')
 })
 
-test('resets the offsets of a group using only the keyboard', async ({ loupe }) => {
+test('resets the offsets of a group using only the keyboard', { tag: '@electron' }, async ({ loupe }) => {
   const { page } = loupe
   const kafkaClient = await getOrCreateClient(loupe)
   await commitOffsets(kafkaClient, 'nightly-report', 12)

@@ -225,7 +225,7 @@ releaseTest(
       overview: 'clicks',
       topics: 'customers',
       brokers: '127.0.0.1',
-      groups: 'only the groups that your user is authorized to describe',
+      groups: 'You see no consumer group',
       'topics/accounts': 'Read on the topic',
       'topics/clicks?tab=configuration': 'DescribeConfigs on the topic',
       'topics/orders': 'Describe on the topic',

@@ -120,7 +120,7 @@ test('stops the copy to another store, and keeps the store, the records and the 
     await saveScreenshot(page, 'tiers-copying')
     await strip.getByRole('button', { name: 'Stop' }).click()
     await expect(nodeRow(page, 'Broker 1')).toContainText('Running')
-    await expect(strip).toContainText('Stopped. Tiered topics use the data directory.')
+    await expect(strip).toContainText(/Stopped.*data directory/)
     await saveScreenshot(page, 'tiers-stopped')
   } finally {
     server.close().closeAllConnections()

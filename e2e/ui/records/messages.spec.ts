@@ -23,7 +23,7 @@ const matchCountStatus = (page: Page) => page.getByRole('region', { name: 'Progr
 /** An open record hides some columns, which the next test may need. */
 const closeRecord = (page: Page) => page.getByRole('button', { name: 'Close inspector' }).last().click()
 
-test('finds a record using only the keyboard', async ({ loupe }) => {
+test('finds a record using only the keyboard', { tag: '@electron' }, async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
   await expect(page.getByText('127.0.0.1:').first()).toBeVisible()
@@ -315,7 +315,7 @@ test('decodes keys with the selected format, even after a reload', async ({ loup
   await expect(grid).toContainText('c-')
 })
 
-test('exports a topic to a file', async ({ loupe }) => {
+test('exports a topic to a file', { tag: '@electron' }, async ({ loupe }) => {
   const { page, dataDirectory } = loupe
   await goToRoute(page, '#/c/local/topics/customers')
   await expect(recordGrid(page, 'customers')).toContainText('c-')

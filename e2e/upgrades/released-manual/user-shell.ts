@@ -48,7 +48,7 @@ export class UserShell {
     const readAddress = () => readLocalAddress(this.project.env['LOUPE_HOME'] ?? '')
     const bootstrap = await vi.waitUntil(() => readAddress()?.bootstrapServers, WAIT)
     for (const line of ['loupe consume payments --limit 1', 'loupe clients describe demo-payments'])
-      await vi.waitUntil(() => this.read(line).catch(() => ''), WAIT)
+      await vi.waitUntil(() => this.read(line, [0, 1]), WAIT)
     this.#addresses = { 9092: bootstrap, 8081: readAddress()?.schemaRegistry ?? '' }
     return bootstrap
   }

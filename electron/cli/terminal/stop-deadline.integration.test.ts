@@ -13,8 +13,19 @@ import { commandScript } from '../../testing/command-script.ts'
 
 const HAS_SIGNALS = skipUnless(process.platform !== 'win32', 'Windows has no SIGINT for a child process')
 
-/** Plants a catastrophic pattern, which no time limit guards, in the first write to stdout. */
-const FREEZE = `process.stdout.write = () => {
+/**
+ * Plants a catastrophic pattern, which no time limit guards, in the first write to stdout. The watchdog does not see a signal
+ * that comes before its thread has started, so it reports its start.
+ */
+const FREEZE = `import { syncBuiltinESMExports } from 'node:module'
+import threads from 'node:worker_threads'
+threads.Worker = class extends threads.Worker {
+  constructor(program, options) {
+    super(options?.eval ? program + ";require('node:fs').writeSync(2, 'watching')" : program, options)
+  }
+}
+syncBuiltinESMExports()
+process.stdout.write = () => {
   process.stderr.write('frozen')
   while (!/^(a+)+$/.test('a'.repeat(99) + '!'));
 }`
@@ -108,19 +119,15 @@ describe('a stuck command', HAS_SIGNALS, () => {
     child.stderr.on('data', (bytes) => (stderr += String(bytes)))
     try {
       await vi.waitFor(() => expect(stderr).toContain(each.stuckAt), WAIT_TIMEOUT_MS)
-      // The watchdog does not see a signal that comes before its thread has started.
-      const endsAfterSignal = () => {
-        if (each.stuckAt === 'frozen' || !child.killed) child.kill(each.signal)
-        expect(child.signalCode ?? child.exitCode).not.toBeNull()
-      }
-      await vi.waitFor(endsAfterSignal, WAIT_TIMEOUT_MS)
+      if (each.preload === FREEZE) await vi.waitUntil(() => stderr.includes('watching'), WAIT_TIMEOUT_MS)
+      child.kill(each.signal)
+      await vi.waitUntil(() => (child.signalCode ?? child.exitCode) !== null, WAIT_TIMEOUT_MS)
     } finally {
       child.kill('SIGKILL')
       child.stdout.destroy()
       await whenEnded
     }
-    // A repeated signal can come after the listeners are removed.
-    expect(child.signalCode, stderr).toBeOneOf(['SIGINT', each.stuckAt === 'frozen' && each.signal])
+    expect(child.signalCode, stderr).toBe('SIGINT')
     expect(stderr).toContain(each.lastWords)
     expect(fs.readdirSync(temporaryFolder).filter((name) => name.startsWith('loupe-command'))).toEqual([])
   })

@@ -6,11 +6,11 @@ import { ConnectionId } from '#contract/values'
 import { createHealthService } from './health-service.ts'
 
 it.each([
-  ['has failed', [], ['The groups of broker 2 could not be listed.']],
-  ['has come back', ['The groups of broker 2 could not be listed.'], []],
+  ['has failed', [], [2]],
+  ['has come back', [2], []],
 ])('names the gaps of its own sample if a broker %s since the previous one', async (_name, before, after) => {
   const { signal } = new AbortController()
-  let reasons: readonly string[] = before
+  let failedIds: readonly number[] = before
   // The checks whose sources are missing here fail, and give caveats of their own.
   const health = createHealthService({
     signal,
@@ -18,15 +18,16 @@ it.each([
     services: () => ({ brokers: { summary: () => Promise.reject(new Error('Not needed.')) } }),
     zooKeeper: { protect: (_: unknown, run: () => unknown) => run() },
     listSamples: () => [],
-    listUnsampledGroups: () => reasons.map((reason) => incomplete('unreadable', reason)),
+    listUnsampledGroups: () =>
+      failedIds.map((id) => incomplete('unreadable', 'No answer.', { brokerIds: [id] })),
     readLag: async () => {
       await nextTurn()
-      reasons = after
+      failedIds = after
       return { groups: [], caveats: [] }
     },
   } as unknown as Parameters<typeof createHealthService>[0])
   const { caveats } = await health.check({ connectionId: ConnectionId.parse('shop') }, { signal })
-  expect(caveats.map(({ message }) => message).filter((message) => message.startsWith('Lag '))).toEqual(
-    after.map((reason) => `Lag was not checked for all groups: ${reason}`),
+  expect(caveats.filter(({ brokerIds }) => brokerIds !== undefined)).toMatchObject(
+    after.map((id) => ({ code: 'unreadable', brokerIds: [id] })),
   )
 })

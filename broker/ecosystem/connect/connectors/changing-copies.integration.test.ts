@@ -94,7 +94,10 @@ for (const round of new Set(SEEDS.map(toRound))) {
       await resumeAll()
       await run([`INSERT INTO c_marks VALUES (${mark})`])
       const readMark = () =>
-        target.run(`${space}_copy`, [`SELECT 1 FROM c_marks WHERE k = ${mark}`]).catch(() => [])
+        target.run(`${space}_copy`, [`SELECT 1 FROM c_marks WHERE k = ${mark}`]).catch((error: unknown) => {
+          if (/does not exist|doesn't exist|no such table/.test(String(error))) return [] // the sink creates the table
+          throw error
+        })
       await expect
         .poll(async () => ((await readMark()).length > 0 ? 'passed' : readFailures()), {
           ...PATIENT,
