@@ -1,5 +1,8 @@
+import { execFileSync } from 'node:child_process'
+import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { skipUnless } from '#broker/testing/requirements'
 import { findStyleViolations, type RepositoryTree, readRepositoryTree } from './tidy.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
@@ -23,6 +26,13 @@ const unfinishedWorkMarker = ['TO', 'DO'].join('')
 describe('tidy', () => {
   it('finds no violation in the repository', () => {
     expect(findStyleViolations(readRepositoryTree(root))).toEqual([])
+  })
+
+  // The linters skip an ignored file, and `git add` leaves out its new neighbours.
+  const hasGit = skipUnless(fs.existsSync(path.join(root, '.git')), 'this is not a git checkout')
+  it('finds no committed file that .gitignore matches', hasGit, () => {
+    const args = ['ls-files', '--cached', '--ignored', '--exclude-per-directory=.gitignore']
+    expect(execFileSync('git', args, { cwd: root, encoding: 'utf8' })).toBe('')
   })
 
   it.each([
