@@ -163,7 +163,7 @@ test('shows a wait, a warning and a failure, and processes queries again', async
     await notice.getByRole('button', { name: 'Process again' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Process again' }).click()
     await expect(page.getByRole('dialog')).toBeHidden()
-    await expect(notice).toBeHidden()
+    await expect(notice).toHaveCount(0)
     await expect(page.getByText('Running').first()).toBeVisible()
   }
 })

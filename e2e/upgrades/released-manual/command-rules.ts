@@ -77,8 +77,11 @@ export const PREPARATIONS: readonly (readonly [RegExp, string])[] = [
     /query-stream/,
     `loupe ksql --yes "CREATE STREAM orders (total INT) WITH (KAFKA_TOPIC = 'orders', VALUE_FORMAT = 'JSON');"`,
   ],
+  [/^loupe schemas check proto/, 'loupe schemas register shop-value proto/shop.proto --yes'],
   [/--topic-pattern/, 'loupe topics create billing.eu --yes'],
 ]
+
+const COMPOSE_FILE = 'services:\n  kafka:\n    image: apache/kafka:4.0.0\n    ports: ["9092:9092"]\n'
 
 /** The user's files that the examples name. */
 export const FILES: Readonly<Record<string, string>> = {
@@ -90,7 +93,8 @@ export const FILES: Readonly<Record<string, string>> = {
   // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of streaming SQL
   'pipeline.sql':
     "CREATE STREAM piped (customer STRING KEY) WITH (KAFKA_TOPIC = '${topic}', VALUE_FORMAT = 'JSON');",
-  'docker-compose.yml': 'services:\n  kafka:\n    image: apache/kafka:4.0.0\n    ports: ["9092:9092"]\n',
+  'docker-compose.yml': COMPOSE_FILE,
+  'docker/kafka.yml': COMPOSE_FILE,
   'config/server.properties':
     'process.roles=broker,controller\nnode.id=1\nlisteners=PLAINTEXT://127.0.0.1:9092\n',
 }

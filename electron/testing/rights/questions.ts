@@ -1,6 +1,8 @@
 /** Everything that a user can ask about a cluster: the reading methods of the contract, plans, commands and tools. */
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { describeError } from '#broker/base/logger'
+import { fieldsOf } from '#broker/base/objects'
 import { contract } from '#contract'
 import { AppError } from '#contract/errors'
 import type { ClusterChange } from '#contract/kafka/changes'
@@ -41,6 +43,7 @@ const NOT_ASKED = {
   'its samples are from different moments': 'history metrics topics.rates health.services brokers.quorum',
 }
 
+const POLL_INTERVAL_MS = 100
 const SUBJECTS = GROUPS.map((group, index) => ({ group, topic: TOPICS[index] ?? '' }))
 const SQL = [
   'SELECT count(*) AS n FROM "team.orders"',
@@ -120,11 +123,15 @@ async function callMethod(
   { backend: { client }, connectionId, sourceId }: Asker,
 ) {
   const [area = '', method = ''] = name.split('.')
-  const result: unknown = await Reflect.get(client, area)[method]({
-    ...input,
-    connectionId,
-    ...('sourceId' in input && { sourceId }),
-  })
+  const call = (): Promise<unknown> =>
+    Reflect.get(client, area)[method]({
+      ...input,
+      connectionId,
+      ...('sourceId' in input && { sourceId }),
+    })
+  let result = await call()
+  // A page asks again until its slow sources have answered or failed.
+  while (fieldsOf(result)['isLoading'] === true) result = await sleep(POLL_INTERVAL_MS).then(call)
   // Kafka does not mark this list, so its callers ask what is hidden.
   return name === 'topics.list'
     ? { result, ...(await client.access.hidden({ connectionId, subjects: ['topics'] })) }
